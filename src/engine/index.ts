@@ -30,7 +30,6 @@ import { restartedState } from './inputs/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
-import { listImplied } from './observe/implied-objects.ts';
 import { loadAllParts } from './parts.ts';
 import {
   type ActiveFault,
@@ -158,13 +157,12 @@ export class SimulatedCluster extends Wordless implements Cluster {
 
   override get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
     noteRead(this.kernel, kind);
-    const implied = listImplied(this, kind);
-    return implied ? implied.find(({ metadata }) => metadata.name === name) : super.get(kind, namespace, name);
+    return super.get(kind, namespace, name);
   }
 
   override list(kind: string, namespace?: string): KubernetesObject[] {
     noteRead(this.kernel, kind);
-    return listImplied(this, kind) ?? super.list(kind, namespace);
+    return super.list(kind, namespace);
   }
 
   /** @deprecated Use `nextFaultAt`. */

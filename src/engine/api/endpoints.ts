@@ -1,7 +1,6 @@
 import type {
   EndpointAddress,
   EndpointPort,
-  EndpointSlice,
   EndpointSubset,
   Endpoints,
   EndpointsPort,
@@ -11,7 +10,6 @@ import type {
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { matchesAll } from '../../model/api/selectors.ts';
 import { isListed, portsOf } from '../../model/api/service-pods.ts';
-import { uidFrom } from './uid.ts';
 
 export const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
 export const ENDPOINTS_MANAGER = 'endpoints.kubernetes.io/managed-by';
@@ -75,62 +73,4 @@ function addressOf(service: Service, { metadata: { name, namespace, uid }, spec,
     nodeName: spec.nodeName ?? '',
     targetRef: { kind: 'Pod', namespace, name, uid },
   };
-}
-
-/** The API servers, as the Endpoints of Service `kubernetes` list them. */
-export function serverSubsets({ endpoints, ports }: EndpointSlice): EndpointSubset[] {
-  return [{ addresses: endpoints.map(({ addresses: [ip = ''] }) => ({ ip })), ports: ports as EndpointsPort[] }];
-}
-
-const SERVICE_NAME = 'kubernetes.io/service-name';
-const SLICE_MANAGER = 'endpointslice.kubernetes.io/managed-by';
-
-/**
- * All Endpoints that a cluster would have by now, had they been kept from its beginning. They are made from the slices,
- * because those are just as old when no controller manager runs. `servers` is the slice of Service `kubernetes`.
- */
-export function endpointsSoFar(
-  servers: EndpointSlice,
-  services: readonly Service[],
-  slices: readonly EndpointSlice[],
-): Endpoints[] {
-  const keyOf = (namespace = '', name = ''): string => `${namespace}/${name}`;
-  const createdAt = new Map(
-    services.map(({ metadata }) => [keyOf(metadata.namespace, metadata.name), metadata.creationTimestamp]),
-  );
-  const groups = new Map<string, EndpointSlice[]>();
-  for (const slice of slices) {
-    const { namespace, labels = {} } = slice.metadata;
-    const key = keyOf(namespace, labels[SERVICE_NAME]);
-    if (labels[SLICE_MANAGER] === 'endpointslice-controller.k8s.io')
-      groups.set(key, [...(groups.get(key) ?? []), slice]);
-  }
-  const { uid = '', creationTimestamp } = servers.metadata;
-  const labels = { [SKIP_MIRROR]: 'true' };
-  const metadata = { name: 'kubernetes', namespace: 'default', labels, uid: uidFrom(uid), creationTimestamp };
-  return [
-    { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets: serverSubsets(servers) },
-    ...[...groups].map(([key, own]) => endpointsFrom(own, createdAt.get(key))),
-  ];
-}
-
-/** The Endpoints that say what the slices of one Service say. */
-function endpointsFrom(slices: readonly EndpointSlice[], createdAt: string | undefined): Endpoints {
-  const { namespace, labels: own = {}, ownerReferences, creationTimestamp } = (slices[0] as EndpointSlice).metadata;
-  const { [SERVICE_NAME]: name = '', [SLICE_MANAGER]: _manager, ...labels } = own;
-  const listed = slices.flatMap(({ endpoints, ports }) =>
-    (endpoints ?? []).flatMap(({ addresses: [ip = ''], conditions, hostname, nodeName = '', targetRef }) => {
-      const isReady = conditions?.ready === true;
-      const address = { ip, ...(hostname && { hostname }), nodeName, targetRef };
-      return isReady || !conditions?.terminating ? { address, isReady, ports: ports ?? [] } : [];
-    }),
-  );
-  const metadata = {
-    name,
-    namespace,
-    labels: { ...labels, [ENDPOINTS_MANAGER]: 'endpoint-controller' },
-    uid: uidFrom(ownerReferences?.[0]?.uid ?? name),
-    creationTimestamp: createdAt ?? creationTimestamp,
-  };
-  return endpointsWith(metadata, listed);
 }

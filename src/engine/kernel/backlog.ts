@@ -5,7 +5,7 @@
  *   as usual. The backlog is part of snapshots, and forgets an Event after an hour.
  * - Before the API server serves a request for Events, it writes the deferred ones that the request could see
  *   (`components/apiserver/shortcuts/deferred-events.ts`). `cluster.list`, `cluster.get`, `why` and the inspector read
- *   the backlog together with etcd, and so does `etcdctl` (`nodes/unwritten-keys.ts`).
+ *   the backlog together with etcd, and so does `etcdctl` (`nodes/deferred-keys.ts`).
  * - `why`, `effects` and `trace` show the messages that would have carried a deferred Event
  *   (`observe/deferred-messages.ts`).
  * - Calls that a client's rate limit would spread over two seconds leave together at their start. The rate stays the

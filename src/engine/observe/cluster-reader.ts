@@ -1,10 +1,9 @@
-import type { CustomResourceDefinition, EndpointSlice, Pod, Service } from '../../model/api/generated/types.ts';
+import type { CustomResourceDefinition, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Cause, Consequences, MessageView, ObjectRef, Trace } from '../../model/cluster.ts';
 import type { SchedulingDecision } from '../../model/views/scheduler.ts';
 import { addWork } from '../../model/work.ts';
 import type { Fact } from '../../words/facts.ts';
-import { endpointsSoFar } from '../api/endpoints.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
 import { kindNamed, kinds } from '../api/kinds/index.ts';
 import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
@@ -45,8 +44,6 @@ export class ClusterReader {
   }
 
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined {
-    if (kind === 'Endpoints')
-      return this.list(kind, namespace ?? 'default').find(({ metadata }) => metadata.name === name);
     const resource = this.resourceNamed(kind);
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
     if (kv === undefined && kind === 'Event')
@@ -58,8 +55,6 @@ export class ClusterReader {
     const resource = this.resourceNamed(kind);
     const store = this.store();
     if (resource === undefined || store === undefined) return [];
-    if (kind === 'Endpoints' && keysBelow(store.keys, resource.storage).length === 0)
-      return this.unwrittenEndpoints(namespace);
     if (kind === 'Event') return this.events(namespace ?? '');
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const objects = this.stored(store, prefix);
@@ -83,22 +78,6 @@ export class ClusterReader {
       .map((key) => objectOf(store.keys.get(key) as KeyValue));
     this.listed.set(prefix, { store, revision: store.revision, objects });
     return objects;
-  }
-
-  /** What the API server would write if it were asked for Endpoints now. */
-  private unwrittenEndpoints(namespace: string | undefined): KubernetesObject[] {
-    const servers = this.get('EndpointSlice', 'default', 'kubernetes') as EndpointSlice | undefined;
-    const all = servers
-      ? endpointsSoFar(
-          servers,
-          this.list('Service', namespace) as Service[],
-          this.list('EndpointSlice', namespace) as EndpointSlice[],
-        )
-      : [];
-    const keyOf = ({ metadata }: KubernetesObject): string => `${metadata.namespace}/${metadata.name}`;
-    return all
-      .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
-      .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   }
 
   /** etcd's data: of the member that has applied most, on its disk if it does not run. */

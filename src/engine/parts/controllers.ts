@@ -4,7 +4,6 @@ import { validateJob, validateJobSpec, validateJobUpdate } from '../api/kinds/jo
 import { autoscalerController } from '../components/controllers/autoscaler/index.ts';
 import { certificateController } from '../components/controllers/certificates/index.ts';
 import { cronJobController } from '../components/controllers/cronjob/index.ts';
-import { endpointsController } from '../components/controllers/endpoints/index.ts';
 import { mirroringController } from '../components/controllers/endpoints/mirroring.ts';
 import { jobController } from '../components/controllers/job/index.ts';
 import { statefulSetController } from '../components/controllers/statefulset/index.ts';
@@ -21,7 +20,6 @@ export default {
     cronJobController,
     statefulSetController,
     autoscalerController,
-    endpointsController,
     mirroringController,
     certificateController,
     persistentVolumeController,

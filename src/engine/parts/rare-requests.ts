@@ -3,7 +3,6 @@ import { RESIZE_PLUGINS } from '../components/apiserver/admission/resize.ts';
 import { impersonateFor } from '../components/apiserver/authorization/constrained-impersonation.ts';
 import { componentStatuses } from '../components/apiserver/component-statuses.ts';
 import { answerAsProxy, askAsProxy } from '../components/apiserver/http-proxy.ts';
-import { followService, impliedObjects, impliedWrites } from '../components/apiserver/implied-objects.ts';
 import { askNode } from '../components/apiserver/node-proxy.ts';
 import { applyConfiguration } from '../components/apiserver/patch/server-side-apply.ts';
 import { forwardPort } from '../components/apiserver/port-forward.ts';
@@ -22,9 +21,6 @@ export default {
   statusPage,
   componentStatuses,
   review,
-  followService,
-  impliedObjects,
-  impliedWrites,
   createToken,
   forwardPort,
   askAsProxy,

@@ -67,8 +67,8 @@ export interface Behaviour<Object extends KubernetesObject> {
   /** No quota counts it, and it stays when its owners go: the controllers that do so do not watch it. */
   readonly isUncollected?: boolean;
   /**
-   * Most clusters have none of it, and pay nothing for it: the API server reads it from etcd when somebody first asks, and
-   * the informers of controllers are dormant until there is an object.
+   * Few people use it, and a cluster without it pays nothing for it: the API server reads it from etcd when it has an
+   * object or somebody asks, and the informers of controllers are dormant until there is an object.
    */
   readonly isSeldom?: boolean;
   /** Where etcd has the objects that admission looks up for a seldom kind: they are read with it. */

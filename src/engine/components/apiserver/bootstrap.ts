@@ -1,4 +1,4 @@
-import type { ClusterRole, EndpointSlice } from '../../../model/api/generated/types.ts';
+import type { ClusterRole } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../../../model/api/object.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { storageKeyOf } from '../../api/kinds/index.ts';
@@ -9,18 +9,16 @@ import { toRFC3339 } from '../../api/time.ts';
 import { ROOT_CA_BUNDLE } from '../../api/tokens.ts';
 import { uidFrom } from '../../api/uid.ts';
 import type { Env } from '../../kernel/types.ts';
-import type { Compare, Operation } from '../etcd/messages.ts';
 import { firstClusterIP } from './allocation.ts';
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, CONTROLLER_ROLES } from './bootstrap-policy.ts';
-import { followSlice } from './first-endpoints.ts';
 import { newUid } from './identity.ts';
 import { entriesForCreate, type Writer, withEntries } from './managed-fields.ts';
-import { asStored, resetting, unchanged } from './server.ts';
+import { resetting } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
 const NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];
 const RBAC = 'rbac.authorization.k8s.io';
-const SECURE_PORT = 6443;
+export const SECURE_PORT = 6443;
 
 type Content = Omit<KubernetesObject, 'metadata'> & { metadata: Partial<ObjectMeta>; [field: string]: unknown };
 
@@ -178,62 +176,14 @@ export function complete(content: Content, env: Env): KubernetesObject {
 const DRAWN =
   /^(cluster-admin|admin|edit|view|kubeadm:cluster-admins|system:(basic-user|node|node-proxier|kube-(scheduler|controller-manager|dns)|controller:((daemon-set|deployment|disruption|endpointslice|namespace|node|node-ipam|replicaset|resourcequota|service-account|service|taint-eviction|ttl)-controller|(generic|pod)-garbage-collector|root-ca-cert-publisher)))$/;
 
-/** Other roles and the default class get theirs from their names: one draw more would rename the pods of every saved run. */
+const NAMED_KINDS: ReadonlySet<string> = new Set(['StorageClass', 'ConfigMap', 'Endpoints']);
+
+/** Other roles and a few kinds get theirs from their names: one draw more would rename the pods of every saved run. */
 function uidOf({ apiVersion, kind, metadata: { name = '' } }: Content, env: Env): string {
-  if ((!apiVersion.startsWith(RBAC) && kind !== 'StorageClass' && kind !== 'ConfigMap') || DRAWN.test(name))
-    return newUid(env);
-  return uidFrom(`${kind}/${name}`);
+  const isNamed = (apiVersion.startsWith(RBAC) || NAMED_KINDS.has(kind)) && !DRAWN.test(name);
+  return isNamed ? uidFrom(`${kind}/${name}`) : newUid(env);
 }
 
 function writer(env: Env): Writer {
   return { manager: 'kube-apiserver', operation: 'Update', time: toRFC3339(env.wallNow), reset: resetting(['status']) };
-}
-
-export const ENDPOINTS_KEY = '/registry/endpointslices/default/kubernetes';
-
-/** A write that keeps the endpoints of Service `kubernetes` true. */
-export interface EndpointsWrite {
-  readonly compare: readonly Compare[];
-  readonly operations: readonly Operation[];
-}
-
-/**
- * The write that puts this server's address (or the given ones, and no others) into the endpoints of Service
- * `kubernetes`; undefined if they are there. Source: pkg/controlplane/reconcilers/endpointsadapter.go
- */
-export function keepEndpoints(
-  state: ApiServerState,
-  env: Env,
-  servers?: readonly string[],
-): EndpointsWrite | undefined {
-  const own = state.config.internalIP;
-  if (own === undefined) return undefined;
-  const endpoint = (address: string) => ({ addresses: [address], conditions: { ready: true } });
-  const content: Content = {
-    apiVersion: 'discovery.k8s.io/v1',
-    kind: 'EndpointSlice',
-    metadata: {
-      name: 'kubernetes',
-      namespace: 'default',
-      generation: 1,
-      labels: { 'kubernetes.io/service-name': 'kubernetes' },
-    },
-    addressType: 'IPv4',
-    endpoints: (servers ?? [own]).map(endpoint),
-    ports: [{ name: 'https', port: SECURE_PORT, protocol: 'TCP' }],
-  };
-  const key = ENDPOINTS_KEY;
-  const live = state.objects.get(key) as EndpointSlice | undefined;
-  if (live === undefined) {
-    return { compare: [unchanged(key, undefined)], operations: [{ op: 'put', key, value: complete(content, env) }] };
-  }
-  const there = live.endpoints.map(({ addresses }) => addresses[0] as string);
-  const wanted = servers ?? (there.includes(own) ? there : [...there, own]);
-  if (wanted.join() === there.join()) return undefined;
-  const metadata = { ...live.metadata, generation: (live.metadata.generation ?? 0) + 1 };
-  const next = { ...live, endpoints: wanted.map(endpoint), metadata };
-  return {
-    compare: [unchanged(key, live)],
-    operations: [{ op: 'put', key, value: asStored(next) }, ...followSlice(state, next)],
-  };
 }

@@ -24,7 +24,7 @@ import { chargeQuota } from './admission/resource-quota.ts';
 import { allocateForCreate } from './allocation.ts';
 import { escalationRefusal } from './authorization/escalation.ts';
 import { refusalWhenFull } from './capacity.ts';
-import { newUid, withIdentity } from './identity.ts';
+import { firstUid, withIdentity } from './identity.ts';
 import { entriesForCreate } from './managed-fields.ts';
 import { enter, noteChange } from './record.ts';
 import {
@@ -191,7 +191,7 @@ function withSystemFields(
   entries: readonly ManagedFieldsEntry[],
   env: Env,
 ): KubernetesObject {
-  const given = { uid: newUid(env), creationTimestamp: toRFC3339(env.wallNow) };
+  const given = { uid: firstUid(object, namespace, env), creationTimestamp: toRFC3339(env.wallNow) };
   let metadata: ObjectMeta = extended(object.metadata, given);
   if (namespace !== '') metadata.namespace = namespace;
   if (entries.length > 0) metadata.managedFields = entries as ManagedFieldsEntry[];

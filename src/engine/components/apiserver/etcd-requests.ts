@@ -1,6 +1,6 @@
 import { extended, mapped } from '../../api/share.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
-import type { Compare, Operation, TxnRequest } from '../etcd/messages.ts';
+import type { Compare, TxnRequest } from '../etcd/messages.ts';
 import type { ApiServerState, Waiting } from './state.ts';
 import type { Write } from './write.ts';
 
@@ -46,9 +46,10 @@ export function writeToEtcd(
   return state.etcdLost ? [] : [send(etcdOf(state), txnOf(state, row, requestId))];
 }
 
-/** A transaction that stores what a real cluster would have stored earlier. */
-export function overdueTxn(compare: readonly Compare[], success: readonly Operation[]): object {
-  return { type: 'txn', compare, success, failure: [], isOverdue: true };
+/** A write that the server makes of its own accord. It is news, also if a timer has led to it. */
+export function writeUnasked(state: ApiServerState, write: Pick<Write, 'compare' | 'operations'>): Effect[] {
+  const { compare, operations } = write;
+  return askEtcd(state, { wait: 'unasked' }, { type: 'txn', compare, success: operations, failure: [] }, false);
 }
 
 type Asker = Pick<Waiting & { wait: 'txn' }, 'from' | 'request' | 'attempt' | 'since'>;
@@ -72,7 +73,8 @@ export function bodyOf(state: ApiServerState, waiting: Waiting): object | undefi
     case 'read':
       return { type: 'range', key: waiting.keys[0] };
     case 'list':
-      if (waiting.deferred) return { ...overdueTxn([], []), deferred: waiting.deferred };
+      if (waiting.deferred)
+        return { type: 'txn', compare: [], success: [], failure: [], isOverdue: true, deferred: waiting.deferred };
       if (waiting.past)
         return { type: 'range', key: waiting.past.prefix, prefix: true, revision: waiting.past.revision };
       // Only the revision counts.

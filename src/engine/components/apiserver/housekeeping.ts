@@ -1,13 +1,14 @@
 import { LARGE } from '../../../model/runs/sizes.ts';
 import { untypedError } from '../../api/status.ts';
 import { type Address, type Effect, type Env, timer } from '../../kernel/types.ts';
-import { ENDPOINTS_KEY, keepEndpoints } from './bootstrap.ts';
 import { askEtcd } from './etcd-requests.ts';
 import { DEADLINES, endLate, RECONNECT, REWATCH, reconnect, rewatch } from './etcd-trouble.ts';
 import { reconcileExtensions } from './extensions/reconcile.ts';
 import { EXTENSIONS } from './extensions/wake.ts';
 import { HEALTH, healthTimeout } from './health.ts';
-import { renewMasterLease, writeEndpoints } from './master-leases.ts';
+import { renewMasterLease } from './master-leases.ts';
+import { keepEndpoints, SLICE_KEY } from './own-endpoints.ts';
+import { keepOwnObjects } from './own-objects.ts';
 import { respond } from './respond.ts';
 import { refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -28,7 +29,7 @@ export function begin(state: ApiServerState, env: Env): Effect[] {
   return [...loadCaches(state), FIRST_BOOKMARK, timer(COMPACT, COMPACT_MS, { periodic: true })];
 }
 
-/** The server is ready: from now on it keeps its own address in the endpoints of Service `kubernetes`. */
+/** The server is ready: from now on it keeps its own objects, and its address in the endpoints of Service `kubernetes`. */
 export function becomeReady(state: ApiServerState): Effect[] {
   state.phase = 'ready';
   return [timer(ENDPOINTS, 0, { periodic: true })];
@@ -52,7 +53,7 @@ export function takeTimer(state: ApiServerState, env: Env, key: string): Effect[
     case COMPACT:
       return compact(state);
     case ENDPOINTS:
-      return keepServiceKubernetes(state, env);
+      return [...keepServiceKubernetes(state, env), ...keepOwnObjects(state, env)];
     default:
       return watchTimer(state, key);
   }
@@ -81,10 +82,10 @@ function keepServiceKubernetes(state: ApiServerState, env: Env): Effect[] {
   if (state.etcdLost) return [again];
   if (state.isDoubtful) {
     state.isDoubtful = false;
-    return [again, ...askEtcd(state, { wait: 'endpoints' }, { type: 'range', key: ENDPOINTS_KEY }, true)];
+    return [again, ...askEtcd(state, { wait: 'endpoints' }, { type: 'range', key: SLICE_KEY }, true)];
   }
   if (state.config.isOneOfMany) return [again, ...renewMasterLease(state, env)];
-  return [again, ...writeEndpoints(state, keepEndpoints(state, env))];
+  return [again, ...keepEndpoints(state, env)];
 }
 
 const DIAL_MS = 30_000;

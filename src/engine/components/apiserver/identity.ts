@@ -2,6 +2,7 @@ import type { Pod, PodSpec } from '../../../model/api/generated/types.ts';
 import { hexText, nameBase, randomSuffix, SUFFIX_LENGTH } from '../../../model/api/names.ts';
 import type { KubernetesObject, ObjectMeta } from '../../../model/api/object.ts';
 import { extended, joined } from '../../api/share.ts';
+import { uidFrom } from '../../api/uid.ts';
 import { chooseUnique } from '../../kernel/choices.ts';
 import type { Env } from '../../kernel/types.ts';
 
@@ -39,6 +40,11 @@ export function newName(kind: string, metadata: ObjectMeta, node: string | undef
 export function daemonNode(spec: PodSpec | undefined): string | undefined {
   const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required?.nodeSelectorTerms?.[0]?.matchFields?.[0]?.values?.[0];
+}
+
+/** That of Endpoints is not drawn, because further draws would rename the pods that lessons with a fixed seed spell out. */
+export function firstUid({ kind, metadata: { name } }: KubernetesObject, namespace: string, env: Env): string {
+  return kind === 'Endpoints' && name ? uidFrom(`${kind}/${namespace}/${name} ${env.now}`) : newUid(env);
 }
 
 /** A random UUID, version 4. */

@@ -1,8 +1,8 @@
 import { skipsHeartbeat } from '../../api/shortcuts/heartbeats.ts';
 import type { Effect, Env } from '../../kernel/types.ts';
 import type { EtcdReply, LeaseGrantResponse, RangeResponse } from '../etcd/messages.ts';
-import { type EndpointsWrite, keepEndpoints } from './bootstrap.ts';
 import { askEtcd } from './etcd-requests.ts';
+import { keepEndpoints } from './own-endpoints.ts';
 import type { ApiServerState } from './state.ts';
 
 const PREFIX = '/registry/masterleases/';
@@ -39,14 +39,7 @@ export function takeMasterReply(
       return askEtcd(state, { wait: 'masters' }, { type: 'range', key: PREFIX, prefix: true }, true);
     case 'masters': {
       const servers = (reply as RangeResponse).kvs.map(({ key }) => key.slice(PREFIX.length));
-      return writeEndpoints(state, keepEndpoints(state, env, servers));
+      return keepEndpoints(state, env, servers);
     }
   }
-}
-
-/** Sends a write of the endpoints; a change of them is news. */
-export function writeEndpoints(state: ApiServerState, write: EndpointsWrite | undefined): Effect[] {
-  if (write === undefined) return [];
-  const { compare, operations } = write;
-  return askEtcd(state, { wait: 'compact' }, { type: 'txn', compare, success: operations, failure: [] }, false);
 }

@@ -3,7 +3,6 @@ import type { RESIZE_PLUGINS } from './admission/resize.ts';
 import type { impersonateFor } from './authorization/constrained-impersonation.ts';
 import type { componentStatuses } from './component-statuses.ts';
 import type { answerAsProxy, askAsProxy } from './http-proxy.ts';
-import type { followService, impliedObjects, impliedWrites } from './implied-objects.ts';
 import type { applyConfiguration } from './patch/server-side-apply.ts';
 import type { forwardPort } from './port-forward.ts';
 import type { review } from './reviews.ts';
@@ -21,9 +20,6 @@ declare module '../../kernel/parts.ts' {
       statusPage: typeof statusPage;
       componentStatuses: typeof componentStatuses;
       review: typeof review;
-      followService: typeof followService;
-      impliedObjects: typeof impliedObjects;
-      impliedWrites: typeof impliedWrites;
       createToken: typeof createToken;
       forwardPort: typeof forwardPort;
       askAsProxy: typeof askAsProxy;

@@ -2,8 +2,6 @@ import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { componentStatus } from '../../api/kinds/componentstatus.ts';
-import { kinds } from '../../api/kinds/index.ts';
-import type { Kind } from '../../api/kinds/kind.ts';
 import { REVIEWS } from '../../api/kinds/reviews.ts';
 import {
   badRequest,
@@ -27,11 +25,11 @@ import { notReady, watchDeadline } from './etcd-trouble.ts';
 import { takeLease, waitForLease } from './event-leases.ts';
 import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
-import { firstEndpoints, needsEndpoints } from './first-endpoints.ts';
 import { mayCallOut } from './full-api/entry-points.ts';
 import { checkHealth, isHealthPath, isStatusPage } from './health.ts';
 import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
 import { answerOtherPath } from './other-paths.ts';
+import { withOwnDraws } from './own-draws.ts';
 import { patch } from './patch-request.ts';
 import { get, list } from './read.ts';
 import { beginRecord, enter, noteUser } from './record.ts';
@@ -46,13 +44,6 @@ import { update } from './update.ts';
 import { openWatch } from './watch.ts';
 import { loadSeldom } from './watch-cache.ts';
 
-/** The kinds of implied-objects.ts. */
-export const IMPLIED = [
-  kinds.ipaddresses,
-  kinds.servicecidrs,
-  kinds.flowschemas,
-  kinds.prioritylevelconfigurations,
-] as readonly Kind[];
 const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
 /** Handles a request from the beginning; `fresh` is what etcd has said of some keys since it came in. */
@@ -128,13 +119,14 @@ export function serve(
   if (isMisplaced || (info.subresource === '' && !resource.verbs.includes(verb))) {
     return [respond(from, request, refuse(methodNotAllowed()), warnings)];
   }
-  const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
+  const own = withOwnDraws(env, request, info);
+  const handling: Handling = { state, env: own, from, request, info, user, fresh, attempt, since, warnings, record };
   const deferred = endShortcuts(handling);
   if (deferred) return [...deferred, ...watchDeadline(state)];
-  const preparing = prepareKind(handling, resource);
-  if (preparing) return preparing;
+  const loading = resource.isSeldom ? loadKind(handling) : undefined;
+  if (loading) return loading;
   if (verb === 'watch') {
-    const opened = openWatch(state, env, from, request, info);
+    const opened = openWatch(state, own, from, request, info);
     return Array.isArray(opened)
       ? [...opened, ...noteDormant(state, from, request)]
       : [respond(from, request, refuse(opened as Status), warnings)];
@@ -143,32 +135,18 @@ export function serve(
     handling,
     mayCallOut(handling) ? part('full-api').handle(handling, handle, progress) : handle(handling),
   );
-  const keeping = needsEndpoints(handling, result) && prepareKind(handling, kinds.endpoints as Kind);
-  if (keeping) return keeping;
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
 
-/** Reads or writes the objects of a kind that is kept only on demand. The request is handled again when they are there. */
-function prepareKind({ state, from, request, since, user }: Handling, kind: Kind): Effect[] | undefined {
-  const unread = kind.isSeldom ? unreadOf(state, kind) : undefined;
-  if (unread?.length) {
-    // etcd answers in order: when it has told its revision, the objects are there.
-    const waiting = { wait: 'list', from, request, since } as const;
-    const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
-    return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
-  }
-  const first =
-    kind.kind === 'Endpoints'
-      ? firstEndpoints(state, user)
-      : IMPLIED.includes(kind) && part('rare-requests').impliedObjects(state, kind);
-  return first
-    ? [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)]
-    : undefined;
-}
-
-/** The lazily loaded resources that a request needs, and that have not been read yet. */
-function unreadOf({ caches }: ApiServerState, { storage, readsAlso = [] }: Kind): string[] {
-  return [storage, ...readsAlso].filter((one) => !caches.has(one));
+/** Reads the caches that a request for a seldom kind needs, and handles it again then; undefined if they are there. */
+function loadKind({ state, from, request, since, info }: Handling): Effect[] | undefined {
+  const { storage, readsAlso = [] } = info.resource;
+  const unread = [storage, ...readsAlso].filter((one) => !state.caches.has(one));
+  if (unread.length === 0) return undefined;
+  // etcd answers in order: when it has told its revision, the objects are there.
+  const waiting = { wait: 'list', from, request, since } as const;
+  const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
+  return [...unread.flatMap((one) => loadSeldom(state, one)), ...question, ...watchDeadline(state)];
 }
 
 /**

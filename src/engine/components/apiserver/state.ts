@@ -21,8 +21,6 @@ export interface ApiServerConfig {
   /** Address that it puts into the endpoints of Service `kubernetes`. */
   readonly internalIP?: string;
   readonly serviceSubnet?: string;
-  /** The range that the cluster was founded with, if that was another. */
-  readonly firstServiceSubnet?: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** The same as `env.version`, for code that has only the state. */
   readonly version?: string;
@@ -119,7 +117,7 @@ export type Waiting =
         | 'masterLease'
         | 'masterKey'
         | 'masters'
-        | 'addresses'
+        | 'unasked'
         | 'endpoints';
     };
 
@@ -285,6 +283,8 @@ export class ApiServerState {
   served = 0;
   /** Under light load: when one core would be done with the work so far. */
   recentLoad: number | undefined;
+  /** Whether the FlowSchemas or priority levels differ from the defaults; undefined until somebody has checked. */
+  hasOwnFlows: boolean | undefined;
   /** Present while requests may have to wait. */
   flow: Flow | undefined;
 

@@ -7,7 +7,7 @@ import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
 import { send, timer } from '../../kernel/types.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { passBack } from './aggregator.ts';
-import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
+import { bootstrap } from './bootstrap.ts';
 import { askEtcd, etcdOf, readFromEtcd, writeToEtcd } from './etcd-requests.ts';
 import { etcdFailed, etcdRefuses, listAgain, loseEtcd, watchCanceled } from './etcd-trouble.ts';
 import { beginLease } from './event-leases.ts';
@@ -17,6 +17,7 @@ import { etcdAnswered } from './health.ts';
 import { becomeReady, begin, kubeletRefuses, loseKubelet, takeTimer } from './housekeeping.ts';
 import { kubeletAnswer, passDown, passUp } from './kubelet-proxy.ts';
 import { takeMasterReply } from './master-leases.ts';
+import { SLICE_KEY } from './own-endpoints.ts';
 import { pastProblem } from './read.ts';
 import { respond } from './respond.ts';
 import { serve } from './serve-request.ts';
@@ -156,7 +157,7 @@ function takeAnswer(state: ApiServerState, env: Env, waiting: Waiting, reply: Et
       return takeNewLease(state, env, reply as LeaseGrantResponse);
     case 'endpoints':
       // What the watch has not told the cache learns here; the next round makes it anew.
-      if ((reply as RangeResponse).kvs.length === 0) state.objects.delete(ENDPOINTS_KEY);
+      if ((reply as RangeResponse).kvs.length === 0) state.objects.delete(SLICE_KEY);
       return NOTHING;
     case 'masterLease':
     case 'masterKey':

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isServedBy, KINDS, kinds } from '../../api/kinds/index.ts';
 import { extended } from '../../api/share.ts';
-import { part } from '../../kernel/parts.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
 import { isPolicy } from './authorization/rbac.ts';
@@ -9,6 +8,7 @@ import { wakeDormant } from './dormant.ts';
 import { ask, askEtcd, etcdOf } from './etcd-requests.ts';
 import { wakeExtensions } from './extensions/wake.ts';
 import { remember } from './history.ts';
+import { keepOwnObjects } from './own-objects.ts';
 import { forgetOriginals } from './shortcuts/replicas.ts';
 import type { ApiServerState, Change } from './state.ts';
 import { endWatches, fanOut, resourceOfPrefix } from './watch.ts';
@@ -31,9 +31,20 @@ export function sharedObject(state: ApiServerState, kv: KeyValue): KubernetesObj
   return written?.metadata.resourceVersion === version ? written : withRevision(kv);
 }
 
+const PODS = kinds.pods.storage;
+const SERVICES = kinds.services.storage;
+const ADDRESSES = kinds.ipaddresses.storage;
+/** The seldom kinds of which the server keeps objects itself. */
+const OWN: ReadonlySet<string> = new Set([
+  kinds.endpoints.storage,
+  ADDRESSES,
+  kinds.servicecidrs.storage,
+  kinds.flowschemas.storage,
+  kinds.prioritylevelconfigurations.storage,
+]);
 /** Every cluster has a StorageClass, which matters to nobody until there are claims: it is read with them. */
-const SELDOM = KINDS.filter(({ isSeldom, kind }) => isSeldom && kind !== 'StorageClass');
-const AT_START = KINDS.filter(({ isSeldom }) => !isSeldom).map(({ storage }) => storage);
+const SELDOM = KINDS.filter(({ isSeldom, kind, storage }) => isSeldom && !OWN.has(storage) && kind !== 'StorageClass');
+const AT_START = [...KINDS.filter(({ isSeldom }) => !isSeldom).map(({ storage }) => storage), ...OWN];
 
 /** Reads resources from etcd: the server is ready when all have come. */
 export function loadCaches(state: ApiServerState, prefixes: Iterable<string> = AT_START): Effect[] {
@@ -119,8 +130,6 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
     if (row === undefined) continue;
     fanOut(state, prefix, row, env.wallNow, effects);
     if (prefix !== PODS) effects.push(...wakeExtensions(state, prefix, row));
-    if (prefix === SERVICES && state.caches.has(kinds.ipaddresses.storage))
-      effects.push(...part('rare-requests').followService(state, row));
     if (row.old === undefined) effects.push(...wakeDormant(state, prefix));
   }
   if (response.revision > state.seen) state.seen = response.revision;
@@ -132,6 +141,8 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
       state.staleSince = null;
     }
   }
+  if (response.events.length > 0 && (prefix === SERVICES || prefix === ADDRESSES))
+    effects.push(...keepOwnObjects(state, env));
   return effects;
 }
 
@@ -156,9 +167,6 @@ function applyEvent(state: ApiServerState, env: Env, prefix: string, event: Etcd
   return row;
 }
 
-const PODS = kinds.pods.storage;
-const SERVICES = kinds.services.storage;
-
 /** Kinds that change all the time, and that neither authorization by roles nor a pod's admission looks at. */
 const BUSY: ReadonlySet<string> = new Set(
   (
@@ -167,6 +175,7 @@ const BUSY: ReadonlySet<string> = new Set(
       'nodes',
       'leases',
       'events',
+      'endpoints',
       'endpointslices',
       'replicasets',
       'deployments',
@@ -181,5 +190,6 @@ const BUSY: ReadonlySet<string> = new Set(
 function noteChanges(state: ApiServerState, prefix: string): void {
   if (BUSY.has(prefix)) return;
   forgetOriginals(state);
+  state.hasOwnFlows = undefined;
   if (isPolicy(prefix)) state.policyVersion++;
 }

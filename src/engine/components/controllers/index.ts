@@ -1,6 +1,7 @@
 import { daemonSetController } from './daemonset/index.ts';
 import { deploymentController } from './deployment/index.ts';
 import { disruptionController } from './disruption/index.ts';
+import { endpointsController } from './endpoints/index.ts';
 import { endpointSliceController } from './endpointslice/index.ts';
 import { garbageCollector } from './garbage-collector/index.ts';
 import { ttlAfterFinishedController } from './job/ttl.ts';
@@ -41,7 +42,7 @@ const manager = controllerManager({ component: 'controller-manager', name: 'kube
   dormant.AUTOSCALER,
   ttlAfterFinishedController,
   replicationController,
-  dormant.ENDPOINTS,
+  endpointsController,
   dormant.MIRRORING,
   dormant.CERTIFICATES,
   dormant.BINDER,

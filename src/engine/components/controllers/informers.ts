@@ -1,4 +1,4 @@
-import type { PersistentVolume } from '../../../model/api/generated/types.ts';
+import type { PersistentVolume, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { InformerSpec } from '../../api/client/state.ts';
 import { KINDS, kinds, type Plural } from '../../api/kinds/index.ts';
@@ -28,11 +28,18 @@ export const byLabel = (object: KubernetesObject): readonly string[] | undefined
   return known.pairs;
 };
 
+/** One pair of a Service's selector, as `byLabel` has it. Every pod that the Service selects has that label. */
+export function bySelector(service: KubernetesObject): string | undefined {
+  const [pair] = Object.entries((service as Service).spec.selector ?? {});
+  return pair && `${service.metadata.namespace}/${pair.join('=')}`;
+}
+
 const namespaced = { namespace: byNamespace };
 const owned = { namespace: byNamespace, controller: byController, orphan: byOrphanNamespace };
 const pods = defineTable<KubernetesObject>('controllers/pods', { ...owned, node: byNode, label: byLabel });
 export const workloads = defineTable<KubernetesObject>('controllers/workloads', owned);
 const plain = defineTable<KubernetesObject>('controllers/objects', namespaced);
+const services = defineTable<KubernetesObject>('controllers/services', { ...namespaced, selector: bySelector });
 const byService: IndexOf<KubernetesObject> = (slice) => {
   const name = slice.metadata.labels?.['kubernetes.io/service-name'];
   return name && `${slice.metadata.namespace}/${name}`;
@@ -53,7 +60,7 @@ const TABLES: Partial<Record<InformerName, InformerSpec['table']>> = {
   namespaces: plain,
   nodes: plain,
   pods,
-  services: plain,
+  services,
   endpointslices: slices,
   configmaps: plain,
   serviceaccounts: plain,

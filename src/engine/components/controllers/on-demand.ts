@@ -1,7 +1,9 @@
-import type { PersistentVolume } from '../../../model/api/generated/types.ts';
+import type { PersistentVolume, Service } from '../../../model/api/generated/types.ts';
+import { objectKey } from '../../api/client/informer.ts';
 import type { Delta } from '../../api/client/state.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Controller } from './controller.ts';
+import { MANAGED_BY } from './endpointslice/reconcile.ts';
 import { isTracked } from './job/pods.ts';
 import { isOfStorage } from './volume/stores.ts';
 
@@ -27,10 +29,18 @@ const dormant = (name: string, watches: Controller['watches'], wakesOn: Dormant[
 const owning = (name: string, ...watches: Controller['watches']): Dormant =>
   dormant(name, watches, ({ informer }) => informer === watches[0]);
 const isOfJob = ({ informer, object }: Delta): boolean => informer === 'jobs' || isTracked(object);
-const isOfEndpoints = ({ informer }: Delta): boolean => informer === 'endpoints';
 const isOfCsi = ({ informer, object }: Delta): boolean =>
   informer === 'persistentvolumes' && (object as PersistentVolume).spec.csi !== undefined;
-const [VOLUMES, CLAIMS] = ['persistentvolumes', 'persistentvolumeclaims'] as const;
+
+/** A Service without a selector, other than the API server's own, or a slice that has been mirrored before. */
+function mayBeMirrored({ informer, object }: Delta): boolean {
+  if (informer !== 'services') return object.metadata.labels?.[MANAGED_BY] === MIRROR;
+  return (object as Service).spec.selector === undefined && objectKey(object) !== 'default/kubernetes';
+}
+
+export const MIRROR = 'endpointslicemirroring-controller.k8s.io';
+const VOLUMES = 'persistentvolumes';
+const CLAIMS = 'persistentvolumeclaims';
 
 export const JOB = dormant('job', ['jobs', 'pods'], isOfJob);
 export const CRON_JOB = owning('cronjob', 'cronjobs', 'jobs');
@@ -39,8 +49,7 @@ export const AUTOSCALER: Dormant = {
   ...dormant('horizontal-pod-autoscaler', ['horizontalpodautoscalers']),
   reads: ['pods', 'customresourcedefinitions'],
 };
-export const ENDPOINTS = dormant('endpoints', ['services', 'pods', 'endpoints'], isOfEndpoints);
-export const MIRRORING = owning('endpointslice-mirroring', 'endpoints', 'services', 'endpointslices');
+export const MIRRORING = dormant('endpointslice-mirroring', ['endpoints', 'services', 'endpointslices'], mayBeMirrored);
 export const CERTIFICATES = dormant('certificatesigningrequest-signing', ['certificatesigningrequests']);
 export const BINDER = dormant('persistentvolume', [VOLUMES, CLAIMS, 'storageclasses', 'pods'], isOfStorage);
 export const CLAIM_PROTECTOR = dormant('pvc-protection', ['pods', CLAIMS], isOfStorage);

@@ -1,6 +1,6 @@
 import { hasFeature } from '../../../model/versions/features.ts';
 import { EVENT_TAG } from '../../api/client/events.ts';
-import { call, hasSynced, receive, startInformers } from '../../api/client/index.ts';
+import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import {
   electionAnswer,
   electionTimer,
@@ -105,7 +105,6 @@ class Turn {
 
   run(): void {
     this.state.running = true;
-    this.askForEndpoints();
     for (const listed of this.registry.controllers) {
       const own = this.state.controllers[listed.name];
       if (!own) continue;
@@ -113,15 +112,6 @@ class Turn {
       this.withWork.push(controller);
       controller.start?.(own.own, this.context(controller, own));
     }
-  }
-
-  /** The first Endpoints are made from the slices, so they must exist before only one of the two kinds is kept up to date. */
-  private askForEndpoints(): void {
-    const { config, client } = this.state;
-    if (!config.disabled?.some((name) => /^endpoints(lice)?-controller$/.test(name))) return;
-    const what = { method: 'GET', path: '/api/v1/namespaces/default/endpoints/kubernetes' } as const;
-    const user = 'system:serviceaccount:kube-system:endpoint-controller';
-    this.effects.push(...call(client, this.env, what, undefined, { user }));
   }
 
   releasePostponed(): void {

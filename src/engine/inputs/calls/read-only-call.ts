@@ -32,8 +32,8 @@ export class ReadOnlyCall {
   /** The messages that carried it in the copy. */
   way: readonly MessageView[] = [];
   /**
-   * The request has to change the cluster, which a copy cannot do: the first read of Endpoints stores them, and a
-   * read or a watch can end a shortcut. Nor can a copy wait for a webhook on the user's computer.
+   * The request has to change the cluster, which a copy cannot do: a read or a watch can end a shortcut.
+   * Nor can a copy wait for a webhook on the user's computer.
    */
   needsWrite = false;
   private readonly heard: { readonly at: number; readonly piece: Piece }[] = [];

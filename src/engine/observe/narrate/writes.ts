@@ -37,6 +37,8 @@ const KINDS: Readonly<Record<string, (write: Write<never>) => Meaning | undefine
   ControllerRevision: () => QUIET,
   // Their slices say the same.
   Endpoints: () => QUIET,
+  // Their Services say the same.
+  IPAddress: () => QUIET,
   ...WORKLOAD_WRITES,
 };
 

@@ -4,7 +4,7 @@ import { encodeBase64 } from '../../api/base64.ts';
 import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import type { KeyValue, RangeResponse, TxnRequest } from '../../components/etcd/messages.ts';
 import { range } from '../../components/etcd/mvcc.ts';
-import { deferredKeys, deletionOf, type Writes, withUnwritten } from '../../nodes/unwritten-keys.ts';
+import { deferredKeys, deletionOf, type Writes } from '../../nodes/deferred-keys.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { sizeOf } from '../../os/shell/bulk.ts';
 import { print, read } from '../../os/shell/tools/io.ts';
@@ -57,7 +57,7 @@ function selected(
   };
   if (error !== undefined) return error;
   const events = deferredKeys(kernel).filter(({ modRevision }) => revision <= 0 || modRevision <= revision);
-  const found = withUnwritten(kernel, [...kvs, ...events]).filter(isWanted);
+  const found = [...kvs, ...events].filter(isWanted).sort((a, b) => (a.key < b.key ? -1 : 1));
   return revision > 0 ? found : found.map((kv) => ({ ...kv, value: withSkippedRenewal(kv.value, kernel) }));
 }
 
@@ -148,11 +148,8 @@ export function put(io: NodeIo, line: CommandLine, member: Reached): number {
 export function del(io: NodeIo, line: CommandLine, member: Reached): number {
   const found = selected(io, line, member);
   if (typeof found === 'string') return fail(io, `Error: ${found}`, 128);
-  const deletions = deletionOf(
-    io.world.kernel,
-    member.store,
-    found.map(({ key }) => key),
-  );
+  const keys = found.map(({ key }) => key);
+  const deletions = deletionOf(io.world.kernel, keys);
   return write(io, line, member, deletions, String(found.length), found);
 }
 

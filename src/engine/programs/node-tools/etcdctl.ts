@@ -2,7 +2,7 @@
 
 import { toRFC3339Micro } from '../../api/time.ts';
 import { snapshotOf, snapshotText } from '../../components/etcd/startup/data.ts';
-import { withDeferredKeys } from '../../nodes/unwritten-keys.ts';
+import { withDeferredKeys } from '../../nodes/deferred-keys.ts';
 import { StartError } from '../../os/node/flags.ts';
 import type { EtcdClient } from '../../os/node/start.ts';
 import { OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';

@@ -2,7 +2,6 @@
 
 import { toRFC3339 } from '../../api/time.ts';
 import { hashOf, readDatabase, readSnapshot, type Snapshot, snapshotText } from '../../components/etcd/startup/data.ts';
-import { withUnwritten } from '../../nodes/unwritten-keys.ts';
 import { newKeyId } from '../../os/node/certificates.ts';
 import { databasePath, dataFiles } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
@@ -62,8 +61,7 @@ export function onSnapshot(io: NodeIo, options: CommandLine): number {
     );
   if (verb === 'restore') return restore(io, options, file, snapshot);
   const hash = hashOf(text);
-  const { revision } = snapshot;
-  const keys = withUnwritten(io.world.kernel, snapshot.keys);
+  const { revision, keys } = snapshot;
   const json = {
     hash: Number.parseInt(hash, 16),
     revision,

@@ -33,6 +33,8 @@ const WRITE_MS = 2_000;
 /** Pods have until then to start, and controllers the rest of the time to write endpoints and status. */
 const CONTROLLERS_AT_MS = -80_000;
 const PROXIES_AT_MS = -20_000;
+/** Nothing depends on the objects of these kinds that a new cluster has, so those of the copy replace them. */
+const ONLY_DEFAULTS = ['StorageClass', 'ServiceCIDR', 'FlowSchema', 'PriorityLevelConfiguration'];
 const WRITES_AT_ONCE = 100;
 /** The agents of the nodes are stopped too, because one list costs them much less than an event for each object. */
 const STOPPED = ['controller-manager', 'kubelet', 'kube-proxy'];
@@ -98,7 +100,7 @@ function writeAllButPods(kernel: Kernel, objects: readonly KubernetesObject[]): 
   const written = objects.flatMap((object): KubernetesObject[] => {
     if (object.kind === 'Pod') return [];
     const own = keys.get(storageKeyOf(object) as string)?.value;
-    if (own === undefined || object.kind === 'StorageClass') return [object];
+    if (own === undefined || ONLY_DEFAULTS.includes(object.kind)) return [object];
     if (object.kind === 'Node') return [mergedNode(own as Node, object as Node, attached)];
     // The model's components depend on their own roles and on the Service `kubernetes`.
     const isReplaced = object.kind === 'Namespace' || object.kind === 'ServiceAccount';

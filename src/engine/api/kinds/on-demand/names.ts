@@ -3,13 +3,13 @@ import { part } from '../../../kernel/parts.ts';
 import { CREATED_AT } from '../columns.ts';
 import { type Kind, kind, subresource } from '../kind.ts';
 
-type More = Partial<Kind> & { readonly hasStatus?: true };
+type More = Partial<Kind> & { readonly hasStatus?: true; readonly isConverted?: true };
 
 /** The fields of a kind that come with its behaviour. */
-const LATER = `checks checkName columns conversion defaults fields hasGeneration isNewGeneration isShownWhenDeleted
+const LATER = `checks checkName columns defaults fields hasGeneration isNewGeneration isShownWhenDeleted
 needsVersion usage warnings`.split(/\s/) as (keyof Kind)[];
 
-function named(group: string, name: string, { hasStatus, ...more }: More = {}): Kind {
+function named(group: string, name: string, { hasStatus, isConverted, ...more }: More = {}): Kind {
   const known = kind<KubernetesObject>(`${group}.k8s.io/v1`, name, {
     namespaced: false,
     isSeldom: true,
@@ -19,7 +19,8 @@ function named(group: string, name: string, { hasStatus, ...more }: More = {}): 
     columns: CREATED_AT,
     ...more,
   });
-  for (const field of LATER) {
+  // Every list looks for a conversion, also the garbage collector's, which must not need the rest.
+  for (const field of isConverted ? [...LATER, 'conversion' as const] : LATER) {
     const usual = known[field];
     const get = (): unknown => (part('rare-kinds').behaviours[known.plural] as Partial<Kind>)[field] ?? usual;
     Object.defineProperty(known, field, { get, enumerable: true });
@@ -70,6 +71,7 @@ export const eventsV1 = named('events', 'Event', {
   namespaced: true,
   shortNames: ['ev'],
   isSeldom: false,
+  isConverted: true,
   struct: 'EventsEvent',
   isCreatedByPut: true,
   isUncollected: true,

@@ -35,7 +35,7 @@ const LONG_RUNNING = new Set(['attach', 'exec', 'log', 'portforward', 'proxy']);
 
 const plain = (name: string, seats: number): Level => ({ name, seats, perFlow: 0, mostWaiting: 0, widest: 1 });
 
-/** The stored objects, and those of the defaults that are not among them. */
+/** The stored objects, and those of the defaults that the server has yet to store or to put back. */
 function withDefaults<T extends KubernetesObject>(state: ApiServerState, storage: string, defaults: readonly T[]): T[] {
   const stored = state.objects.by('collection', storage) as T[];
   return [...stored, ...defaults.filter(({ metadata }) => !state.objects.has(storage + metadata.name))];
@@ -76,11 +76,8 @@ export function classify(
   const { impersonate } = request;
   const user = impersonate ? impersonated(impersonate.user, impersonate.groups) : userOf(request.user);
   if (state.config.inflight?.isFair === false) {
-    const level = user.groups.includes('system:masters')
-      ? 'exempt'
-      : request.method === 'GET'
-        ? 'read-only'
-        : 'mutating';
+    const usual = request.method === 'GET' ? 'read-only' : 'mutating';
+    const level = user.groups.includes('system:masters') ? 'exempt' : usual;
     return { level, flow: `${level}//${user.name}`, seats: 1 };
   }
   const schemas = withDefaults(state, kinds.flowschemas.storage, DEFAULT_SCHEMAS).sort(inOrder);

@@ -6,7 +6,6 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/client/messages.ts';
 import { kinds } from '../../../api/kinds/index.ts';
-import type { Kind } from '../../../api/kinds/kind.ts';
 import { part } from '../../../kernel/parts.ts';
 import type { Effect, Env, Message } from '../../../kernel/types.ts';
 import type { ApiServerState } from '../state.ts';
@@ -22,8 +21,6 @@ declare module '../../../kernel/parts.ts' {
       /** Takes over with a response that was costly. */
       takeOver(state: ApiServerState, env: Env, request: ApiRequest, effects: Effect[]): Effect[];
       levelsOf(state: ApiServerState): readonly Level[];
-      /** The FlowSchemas or priority levels that every cluster has. */
-      defaults(kind: Kind): readonly KubernetesObject[];
     };
   }
 }
@@ -38,8 +35,7 @@ export function withFlowControl(state: ApiServerState, message: Message, env: En
   const { body } = message;
   if (state.flow !== undefined || (body.type === 'apiRequest' && isCrowded(state, body, env.now)))
     return part('flow-control').step(state, message, env, handle);
-  const waiting = body.type === 'rangeResponse' ? state.waiting.get(body.requestId) : undefined;
-  const request = body.type === 'apiRequest' ? body : waiting && 'request' in waiting ? waiting.request : undefined;
+  const request = requestBehind(state, body);
   const effects = handle(state, message, env);
   if (request === undefined || !isCharged(request)) return effects;
   const response = responseAmong(effects, request);
@@ -47,6 +43,13 @@ export function withFlowControl(state: ApiServerState, message: Message, env: En
   if (extraMs > UNNOTICED_MS) return part('flow-control').takeOver(state, env, request, effects);
   if (extraMs > 0) charge(state, extraMs, env.now);
   return effects;
+}
+
+/** The request that a message brings, or for which it brings an answer of etcd. */
+function requestBehind(state: ApiServerState, body: Message['body']): ApiRequest | undefined {
+  if (body.type === 'apiRequest') return body;
+  const waiting = body.type === 'rangeResponse' ? state.waiting.get(body.requestId) : undefined;
+  return waiting && 'request' in waiting ? waiting.request : undefined;
 }
 
 /** Commands and the programs in pods pay for their requests. The cluster's own components take seats, but no CPU. */
@@ -65,20 +68,16 @@ function charge(state: ApiServerState, ms: number, now: number): number {
   return state.recentLoad - now;
 }
 
-/** Whether somebody has changed flow control. The defaults that a mere read has stored do not count. */
-export const isConfigured = ({ config, objects }: ApiServerState): boolean =>
-  config.inflight !== undefined ||
-  hasChanged(objects, kinds.flowschemas.storage) ||
-  hasChanged(objects, kinds.prioritylevelconfigurations.storage);
+/** Whether somebody has changed flow control. */
+export function isConfigured(state: ApiServerState): boolean {
+  state.hasOwnFlows ??= [kinds.flowschemas, kinds.prioritylevelconfigurations].some(
+    ({ storage }) => !state.objects.by('collection', storage).every(isDefault),
+  );
+  return state.hasOwnFlows || state.config.inflight !== undefined;
+}
 
-const hasChanged = (objects: ApiServerState['objects'], storage: string): boolean =>
-  objects.keysBy('collection', storage).size > 0 &&
-  objects
-    .by('collection', storage)
-    .some(
-      ({ metadata }) =>
-        metadata.generation !== 1 || metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] !== 'true',
-    );
+const isDefault = ({ metadata }: KubernetesObject): boolean =>
+  metadata.generation === 1 && metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] === 'true';
 
 function isCrowded(state: ApiServerState, request: ApiRequest, now: number): boolean {
   if (isConfigured(state) || (isCharged(request) && charge(state, REQUEST_CPU_MS, now) > BACKLOG_MS)) return true;

@@ -3,16 +3,13 @@
 import { cpuMillis } from '../../../../model/api/quantity.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
 import { durationMs } from '../../../api/go-duration.ts';
-import { kinds } from '../../../api/kinds/index.ts';
 import type { Parts } from '../../../kernel/parts.ts';
 import { cancel, type Effect, type Env, type Message, send, timer } from '../../../kernel/types.ts';
 import type { MemoryHeld } from '../../../os/cri/held-memory.ts';
 import { admit, lengthOf } from '../../../os/work/queue.ts';
 import type { ApiServerState } from '../state.ts';
-import { loadSeldom } from '../watch-cache.ts';
 import { classify, type Level, levelsOf } from './classify.ts';
 import { costOf, UNNOTICED_MS } from './cost.ts';
-import { DEFAULT_LEVELS, DEFAULT_SCHEMAS } from './defaults.ts';
 import { countSlow, type Handler, isCharged, isConfigured, isResponse } from './entry-points.ts';
 import { fits, keyOf, mayWait, nextInLine, reject, seat, unseat } from './seats.ts';
 import { type Flow, newFlow } from './state.ts';
@@ -38,7 +35,6 @@ export const FLOW_CONTROL: Parts['flow-control'] = {
     if (place && from) seat(flow, { ...place, from, request });
     return [...pay(flow, env, effects), ...tellMemory(flow, env)];
   },
-  defaults: (kind) => (kind === kinds.flowschemas ? DEFAULT_SCHEMAS : DEFAULT_LEVELS),
 };
 
 function step(state: ApiServerState, message: Message, env: Env, handle: Handler): Effect[] {
@@ -53,7 +49,7 @@ function step(state: ApiServerState, message: Message, env: Env, handle: Handler
     const late = flow.inLine.delete(body.key.slice(LATE.length));
     if (late) effects.push(reject(flow, late.level, late.from, late.request, env.now, true));
   } else for (const effect of pay(flow, env, handle(state, message, env))) effects.push(effect);
-  if (flow.inLine.size > 0) effects.push(...dispatch(state, flow, message, env, handle), ...readConfiguration(state));
+  if (flow.inLine.size > 0) effects.push(...dispatch(state, flow, message, env, handle));
   effects.push(...tellMemory(flow, env));
   if (isCalm(state, flow, env.now)) state.flow = undefined;
   return effects;
@@ -70,13 +66,6 @@ function begin(state: ApiServerState, env: Env): Flow {
     if (place) seat(flow, { ...place, from: waiting.from, request: waiting.request });
   }
   return flow;
-}
-
-/** A server reads these kinds only when somebody asks for them, or when requests have to wait. */
-function readConfiguration(state: ApiServerState): Effect[] {
-  return [kinds.flowschemas, kinds.prioritylevelconfigurations].flatMap(({ storage }) =>
-    state.phase !== 'ready' || state.caches.has(storage) ? [] : loadSeldom(state, storage),
-  );
 }
 
 interface Containers {

@@ -74,7 +74,6 @@ export function apiServer(start: Start): Settings {
     ...(podSecurity && { podSecurity }),
     internalIP,
     serviceSubnet,
-    ...(serviceSubnet !== machine.serviceSubnet && { firstServiceSubnet: machine.serviceSubnet }),
     serving,
     etcdClient,
     ...plugins,

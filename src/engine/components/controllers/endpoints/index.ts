@@ -1,45 +1,46 @@
 import type { Endpoints, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
+import type { Delta } from '../../../api/client/state.ts';
 import { creating, replacing } from '../../../api/client/writes.ts';
 import { ENDPOINTS_MANAGER, endpointsOf, OVER_CAPACITY, selectsPods } from '../../../api/endpoints.ts';
 import { deepEqual, put } from '../../../api/share.ts';
-import { type Controller, DONE } from '../controller.ts';
+import { defineTable, type Table } from '../../../kernel/table.ts';
+import { type Controller, type ControllerContext, DONE } from '../controller.ts';
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
+import { byLabel, bySelector } from '../informers.ts';
 import { deleteCall } from '../object-calls.ts';
-import { ENDPOINTS } from '../on-demand.ts';
+import { endpointsBatchMs } from '../shortcuts/index.ts';
+
+interface EndpointsState {
+  /** The Services that collect the changes of their pods, until their timer fires. */
+  readonly batching: Table<true>;
+}
+
+const newBatching = defineTable<true>('endpoints/batching');
 
 /** Lists the pods behind every Service in the Endpoints of its name. Source: pkg/controller/endpoint/endpoints_controller.go */
-export const endpointsController: Controller = {
-  ...ENDPOINTS,
+export const endpointsController: Controller<EndpointsState> = {
+  name: 'endpoints-controller',
   serviceAccount: 'endpoint-controller',
+  watches: ['services', 'pods', 'endpoints'],
   workers: 5,
   maxRetries: 15,
-  create: () => ({}),
-  observe(_state, { informer, type, object, old = object }, context) {
-    const { labels, namespace = '' } = object.metadata;
+  create: () => ({ batching: newBatching() }),
+  observe(state, delta, context) {
+    const { informer, type, object } = delta;
+    if (informer === 'pods') return observePod(state, delta, context);
     // Endpoints that somebody writes before their Service are left alone.
-    if (informer === 'services' || (informer === 'endpoints' && type !== 'update' && labels?.[ENDPOINTS_MANAGER]))
+    if (informer === 'services' || (type !== 'update' && object.metadata.labels?.[ENDPOINTS_MANAGER]))
       context.enqueue(objectKey(object));
-    if (informer !== 'pods') return;
-    if (type === 'update' && deepEqual(labels, old.metadata.labels) && !endpointsDiffer(old as Pod, object as Pod))
-      return;
-    for (const service of context.store<Service>('services').by('namespace', namespace)) {
-      const { selector } = service.spec;
-      if (selector && (matchesAll(selector, labels) || matchesAll(selector, old.metadata.labels)))
-        context.enqueue(objectKey(service));
-    }
   },
-  sync(_state, key, context) {
+  sync(state, key, context) {
+    state.batching.delete(key);
     const service = context.store<Service>('services').get(key);
     const live = context.store<Endpoints>('endpoints').get(key);
     if (service === undefined) return live ? { calls: [deleteCall(live)] } : DONE;
     if (!selectsPods(service)) return DONE;
-    const [pair = []] = Object.entries(service.spec.selector ?? {});
-    const wanted = endpointsOf(
-      service,
-      context.store<Pod>('pods').by('label', `${service.metadata.namespace}/${pair.join('=')}`),
-    );
+    const wanted = endpointsOf(service, context.store<Pod>('pods').by('label', bySelector(service) ?? ''));
     if (live === undefined) return { calls: [creating(wanted)] };
     const { labels } = wanted.metadata;
     if (deepEqual(live.subsets, wanted.subsets) && deepEqual(live.metadata.labels, labels)) return DONE;
@@ -51,3 +52,27 @@ export const endpointsController: Controller = {
     return { calls: [replacing({ ...wanted, metadata: { ...live.metadata, labels, annotations } })] };
   },
 };
+
+function observePod(state: EndpointsState, { type, object, old }: Delta, context: ControllerContext): void {
+  const pod = object as Pod;
+  const before = type === 'update' ? (old as Pod) : undefined;
+  if (before !== undefined && !deepEqual(before.metadata.labels, pod.metadata.labels)) {
+    enqueueServices(state, before, context);
+    enqueueServices(state, pod, context);
+  } else if (before === undefined || endpointsDiffer(before, pod)) enqueueServices(state, pod, context);
+}
+
+function enqueueServices({ batching }: EndpointsState, pod: Pod, context: ControllerContext): void {
+  const services = context.store<Service>('services');
+  for (const pair of byLabel(pod) ?? []) {
+    for (const key of services.keysBy('selector', pair)) {
+      if (batching.has(key) || !matchesAll(services.get(key)?.spec.selector ?? {}, pod.metadata.labels)) continue;
+      const batchMs = endpointsBatchMs(context, pair);
+      if (batchMs === 0) context.enqueue(key);
+      else {
+        batching.set(key, true);
+        context.enqueueAfter(key, batchMs);
+      }
+    }
+  }
+}

@@ -16,9 +16,7 @@ import type { Controller } from '../controller.ts';
 import { groupOf } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/reconcile.ts';
 import { deleteCall } from '../object-calls.ts';
-import { MIRRORING } from '../on-demand.ts';
-
-const MIRROR = 'endpointslicemirroring-controller.k8s.io';
+import { MIRROR, MIRRORING } from '../on-demand.ts';
 
 /** Copies the Endpoints of a Service without a selector into slices, which are all that kube-proxy reads. Source: pkg/controller/endpointslicemirroring */
 export const mirroringController: Controller = {
