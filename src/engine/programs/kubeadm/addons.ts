@@ -4,6 +4,7 @@ import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
+import { mapTexts } from '../../api/share.ts';
 import { dnsAddress } from '../../os/network/machine-names.ts';
 import { accounts, addons } from '../../os/node/addons.ts';
 import { documentsIn, type Fields } from '../../os/node/documents.ts';
@@ -37,9 +38,11 @@ export function addonObjects(session: Session, settings: Settings): KubernetesOb
   const endpoint = endpointOf(session, settings);
   const version = settings.kubernetesVersion;
   const proxy = { endpoint, config: { mode: proxyModeOf(session) } };
-  const text = JSON.stringify([...accounts(), ...addons(podSubnet, dnsAddress(serviceSubnet), proxy, version)]);
+  const usual = [...accounts(), ...addons(podSubnet, dnsAddress(serviceSubnet), proxy, version)];
   // The version of CoreDNS follows kubeadm, and not the control plane.
-  return JSON.parse(withDomain(text, settings).replace(coreDNSImage(version), coreDNSImage(session.version)));
+  return mapTexts(usual, (text) =>
+    text === coreDNSImage(version) ? coreDNSImage(session.version) : withDomain(text, settings),
+  );
 }
 
 /** The mode that kubeadm writes for a KubeProxyConfiguration. The warning's wording is the model's own. */

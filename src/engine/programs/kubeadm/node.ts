@@ -1,5 +1,7 @@
 /** The phases that `init`, `join` and `upgrade` share. Source: cmd/kubeadm/app/{preflight,phases} */
 
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { mapTexts } from '../../api/share.ts';
 import type { Certificate } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
 import {
@@ -99,16 +101,17 @@ export function manifestOf(
     ({ metadata }) => metadata.name === component,
   );
   const { dataDir = ETCD_DATA, extraArgs = [], extraEnvs } = settings.etcd?.local ?? {};
-  const text = withDomain(JSON.stringify(usual), settings)
+  const manifest = mapTexts(usual, (text) => {
     // The version of etcd follows kubeadm, and not the control plane.
-    .replace(etcdImage(version), etcdImage(session.version))
-    .replaceAll(ETCD_DATA, () => JSON.stringify(dataDir).slice(1, -1));
+    if (text === etcdImage(version)) return etcdImage(session.version);
+    return withDomain(text, settings).replaceAll(ETCD_DATA, () => dataDir);
+  });
   const joining = peers ? [{ name: 'initial-cluster-state', value: 'existing' }] : [];
   const extras =
     component === 'etcd'
       ? { extraArgs: [...joining, ...extraArgs], extraEnvs }
       : settings[SECTIONS[component as keyof typeof SECTIONS]];
-  return manifestText(patched(session, component, withExtras(JSON.parse(text), extras ?? {})));
+  return manifestText(patched(session, component, withExtras(manifest as Pod, extras ?? {})));
 }
 
 export function writeManifests(

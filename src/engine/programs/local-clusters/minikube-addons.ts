@@ -23,15 +23,10 @@ const ADDONS = new Map<string, Addon>([
     { maintainer: 'Kubernetes', objects: (node) => ingressNginx('minikube', { 'kubernetes.io/hostname': node }) },
   ],
   ['metallb', { maintainer: '3rd party (MetalLB)', objects: metalLb }],
-  ['metrics-server', { maintainer: 'Kubernetes', objects: withoutVerifying }],
+  // The kubelets' certificates are self-signed, so minikube's metrics-server does not check them.
+  ['metrics-server', { maintainer: 'Kubernetes', objects: () => metricsServerRelease(['--kubelet-insecure-tls']) }],
   ['storage-provisioner', { maintainer: 'minikube' }],
 ]);
-
-/** The kubelets' certificates are self-signed, so minikube's metrics-server does not check them. */
-function withoutVerifying(): object[] {
-  const text = JSON.stringify(metricsServerRelease());
-  return JSON.parse(text.replace('"args":[', '"args":["--kubelet-insecure-tls",'));
-}
 
 const DASHBOARD = 'kubernetes-dashboard';
 

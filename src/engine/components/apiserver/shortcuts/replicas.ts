@@ -5,13 +5,13 @@
  * An admission plugin that looks at one of the kinds in `BUSY` (watch-cache.ts), at the time or at a random number has
  * to be taken into account here.
  */
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { NodeSelectorRequirement, Pod } from '../../../../model/api/generated/types.ts';
 import { checkSubdomain } from '../../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { RequestRecord } from '../../../../model/views/request-path.ts';
 import type { ApiRequest } from '../../../api/client/messages.ts';
 import { kinds } from '../../../api/kinds/index.ts';
-import { extended } from '../../../api/share.ts';
+import { deepEqual, extended } from '../../../api/share.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { addedTokenOf, mountsToken, withNewToken } from '../admission/service-account.ts';
 import { daemonNode, newName, newUid, uidFor } from '../identity.ts';
@@ -89,10 +89,12 @@ function isAlike(a: unknown, b: unknown, mayMove: boolean): boolean {
   return count === names.length;
 }
 
-const ONE_NODE = /^\[\{"key":"metadata\.name","operator":"In","values":\["([^"]*)"]}]$/;
-
-const namesOneNode = (matchFields: unknown): boolean =>
-  checkSubdomain(ONE_NODE.exec(JSON.stringify(matchFields))?.[1] ?? '').length === 0;
+/** Whether the fields of a node selector are those that a DaemonSet gives its pod. */
+function namesOneNode(matchFields: unknown): boolean {
+  const node = (matchFields as Partial<NodeSelectorRequirement>[] | undefined)?.[0]?.values?.[0];
+  if (typeof node !== 'string' || checkSubdomain(node).length > 0) return false;
+  return deepEqual(matchFields, [{ key: 'metadata.name', operator: 'In', values: [node] }]);
+}
 
 /** The pod that the request would give if it passed all stages. It draws the same random numbers in the same order. */
 export function replicaOf({ request, env, record }: Handling, original: Original): Pod {

@@ -68,6 +68,10 @@ function parse(source: string): Statement[] {
   return text.trim() === '' ? top : [...top, { text: text.trim(), body: [] }];
 }
 
+/** A call without arguments counts too, because the function may exit. */
+const mayLeaveLoop = ({ text, body }: Statement): boolean =>
+  /\b(break|return|raise|exit|assert)\b|^\w+\(\)$/.test(text) || body.some(mayLeaveLoop);
+
 /** Why a block has ended early. */
 type Jump =
   | { readonly is: 'exit'; readonly code: number }
@@ -204,7 +208,7 @@ class Follower {
     if (word === 'for' && bounds === undefined) throw NOT_UNDERSTOOD;
     const numbers = bounds?.split(',').map((bound) => Number(this.value(bound))) ?? [];
     const [from = 0, to = 0, step = 1] = numbers.length === 1 ? [0, ...numbers] : numbers;
-    const canEnd = JSON.stringify(body).match(/\b(break|return|raise|exit|assert)\b|"\w+\(\)"/) !== null;
+    const canEnd = body.some(mayLeaveLoop);
     for (let n = from; name ? (to - n) * step > 0 : this.holds(head); n += step) {
       if (name) this.names.set(name, String(n));
       const end = this.block(body);

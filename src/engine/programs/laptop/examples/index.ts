@@ -22,7 +22,7 @@ const INSTALL_FILES: Readonly<Record<string, Manifest>> = {
 
 /** By the addresses that guides name, and that a web page may not read. */
 const STAND_INS: readonly (readonly [address: RegExp, content: Manifest | Text])[] = [
-  [METRICS_SERVER_RELEASE, metricsServerRelease],
+  [METRICS_SERVER_RELEASE, () => metricsServerRelease()],
   [
     /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/.*\/(standard|experimental)-install\.yaml$/,
     gatewayDefinitions,

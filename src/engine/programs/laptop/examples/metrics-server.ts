@@ -23,10 +23,11 @@ const container = {
 };
 
 /** What matters of that file. As in a real kind cluster, its pod gets ready only when `--kubelet-insecure-tls` is added. */
-export function metricsServerRelease(): object[] {
+export function metricsServerRelease(moreArgs: readonly string[] = []): object[] {
+  const containers = [{ ...container, args: [...moreArgs, ...container.args] }];
   const template = {
     metadata: { labels },
-    spec: { serviceAccountName: name, priorityClassName: 'system-cluster-critical', containers: [container] },
+    spec: { serviceAccountName: name, priorityClassName: 'system-cluster-critical', containers },
   };
   const rules = [
     { apiGroups: [''], resources: ['nodes/metrics'], verbs: ['get'] },
