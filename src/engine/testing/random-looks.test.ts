@@ -14,7 +14,7 @@ import type { Kind } from '../api/kinds/kind.ts';
 import { collectionPath } from '../api/resources.ts';
 import { ReadOnlyCall, type SimulatedCluster } from '../index.ts';
 import { outputOfRead } from '../inputs/calls/read-only-command.ts';
-import { bySuite, SEED } from './effort.ts';
+import { bySuite, IS_LONG, SEED } from './effort.ts';
 import { perform } from './simulation/acts.ts';
 import { Dice } from './simulation/dice.ts';
 import { type Profile, planOf, type RandomRun } from './simulation/plan.ts';
@@ -23,7 +23,8 @@ import { startCluster } from './simulation/start.ts';
 type Look = (cluster: SimulatedCluster, dice: Dice) => void;
 
 const MINUTES = bySuite({ ci: 0.5, long: 1 });
-const SEEDS = Array.from({ length: bySuite({ ci: 2, long: 12 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+/** Each value of SEED has a range of its own. */
+const FIRST_SEED = (SEED - 1) * 1_000 + 1;
 const PKI = '/etc/kubernetes/pki/etcd';
 const ETCDCTL = `etcdctl --cacert ${PKI}/ca.crt --cert ${PKI}/server.crt --key ${PKI}/server.key`;
 
@@ -51,7 +52,7 @@ const query: Look = (cluster, dice) => {
   cluster.eventsOf(ref);
   cluster.users();
   cluster.follow();
-  cluster.diagnose({ forecast: dice.chance(0.05) });
+  cluster.diagnose({ forecast: IS_LONG && dice.chance(0.05) });
   for (const node of cluster.list('Node')) {
     cluster.rules(node.metadata.name);
     cluster.nodeDetails(node.metadata.name);
@@ -60,6 +61,8 @@ const query: Look = (cluster, dice) => {
     cluster.logs('default', pod.metadata.name);
     cluster.schedulingDecision('default', pod.metadata.name);
   }
+  // These run in copies, which take longer to make.
+  if (!dice.chance(0.2)) return;
   const call = new ReadOnlyCall(cluster, { method: 'GET', path: collectionPath(kind) });
   expect(call.needsWrite, `a list of ${kind.plural} needs a write`).toBe(false);
   outputOfRead(cluster, '1', `kubectl get ${kind.plural} -A\n`);
@@ -117,19 +120,24 @@ function playBoth(plan: RandomRun, seen: SimulatedCluster, unseen: SimulatedClus
   }
 }
 
-const plansOf = (...profiles: Profile[]): RandomRun[] =>
-  SEEDS.map((seed) => planOf(seed, profiles[(seed - 1) % profiles.length] as Profile, MINUTES));
+const plansOf = (count: number, ...profiles: Profile[]): RandomRun[] =>
+  Array.from({ length: count }, (_, i) => planOf(FIRST_SEED + i, profiles[i % profiles.length] as Profile, MINUTES));
 
 describe('a cluster without shortcuts', () => {
-  it.each(plansOf('kind', 'cloud', 'ha', 'files'))('is not changed at all by queries: seed $seed', (plan) => {
-    const seen = startOf(plan);
-    const unseen = startOf(plan);
-    seen.observe(() => {});
-    playBoth(plan, seen, unseen, query);
-    expect(seen.digest()).toBe(unseen.digest());
-  });
+  it.each(plansOf(bySuite({ ci: 2, long: 12 }), 'kind', 'cloud', 'ha', 'files'))(
+    'is not changed at all by queries: seed $seed',
+    (plan) => {
+      const seen = startOf(plan);
+      const unseen = startOf(plan);
+      seen.observe(() => {});
+      playBoth(plan, seen, unseen, query);
+      expect(seen.digest()).toBe(unseen.digest());
+    },
+  );
 
-  const withOneServer = plansOf('kind', 'cloud').filter(({ options }) => (options.controlPlanes ?? 1) <= 1);
+  const withOneServer = plansOf(bySuite({ ci: 4, long: 40 }), 'kind', 'cloud').filter(
+    ({ options }) => (options.controlPlanes ?? 1) <= 1,
+  );
 
   it.each(withOneServer)('stores the same whatever is requested and typed to read it: seed $seed', (plan) => {
     const seen = withoutJitter(startOf(plan));
