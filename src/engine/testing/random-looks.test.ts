@@ -2,10 +2,10 @@
  * Looking never changes a cluster. Each random run is played twice, and somebody looks at one of the two all the time.
  *
  * A query takes no time, so both clusters must stay equal in every bit. A request or a typed command is a message, as
- * in a real cluster: it uses up the jitter of its links and a turn of a load balancer, and it may fill a cache. Later
- * messages can then come a few milliseconds earlier or later, and a close race can end the other way. So the runs with
- * requests have one API server and no jitter, and then everything that is stored must be equal, down to the names,
- * UIDs, times and revisions.
+ * in a real cluster. It uses up the jitter of its links and a turn of a load balancer, it may fill a cache, and others
+ * can wait for its connection or for etcd to confirm its read. Later messages can then come a little earlier or later,
+ * and a close race can end the other way. So the runs with requests have no jitter, and one API server and one etcd
+ * member that stay up. Then everything that is stored must be equal, down to the names, UIDs, times and revisions.
  */
 import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -15,7 +15,7 @@ import { collectionPath } from '../api/resources.ts';
 import { ReadOnlyCall, type SimulatedCluster } from '../index.ts';
 import { outputOfRead } from '../inputs/calls/read-only-command.ts';
 import { bySuite, IS_LONG, SEED } from './effort.ts';
-import { perform } from './simulation/acts.ts';
+import { perform, type RandomAction } from './simulation/acts.ts';
 import { Dice } from './simulation/dice.ts';
 import { type Profile, planOf, type RandomRun } from './simulation/plan.ts';
 import { startCluster } from './simulation/start.ts';
@@ -101,6 +101,11 @@ function withoutJitter(cluster: SimulatedCluster): SimulatedCluster {
   return cluster;
 }
 
+function sparesControlPlane(act: RandomAction): boolean {
+  if (act.do !== 'fault') return act.do !== 'members';
+  return typeof act.fault.target === 'string' && /^(pod |kind-worker)/.test(act.fault.target);
+}
+
 const startOf = ({ options, seed }: RandomRun): SimulatedCluster =>
   startCluster({ ...options, shortcuts: false }, seed);
 
@@ -135,9 +140,9 @@ describe('a cluster without shortcuts', () => {
     },
   );
 
-  const withOneServer = plansOf(bySuite({ ci: 4, long: 40 }), 'kind', 'cloud').filter(
-    ({ options }) => (options.controlPlanes ?? 1) <= 1,
-  );
+  const withOneServer = plansOf(bySuite({ ci: 4, long: 40 }), 'kind', 'cloud')
+    .filter(({ options }) => (options.controlPlanes ?? 1) <= 1)
+    .map((plan) => ({ ...plan, acts: plan.acts.filter(sparesControlPlane) }));
 
   it.each(withOneServer)('stores the same whatever is requested and typed to read it: seed $seed', (plan) => {
     const seen = withoutJitter(startOf(plan));
