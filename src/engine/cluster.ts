@@ -53,6 +53,7 @@ export { encodeBase64 } from './api/base64.ts';
 export type { WatchEvent } from './api/client/messages.ts';
 export { outlineOf, readManifests } from './api/manifests.ts';
 export { readYaml } from './api/read-yaml.ts';
+export { mapTexts } from './api/share.ts';
 export { lineOfField, parseYaml } from './api/yaml.ts';
 export { parseImageReference } from './components/runtime/image-reference.ts';
 export { imageNamed, pullError } from './components/runtime/images.ts';
@@ -259,10 +260,16 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     this.kernel.submit(KUBECTL, { type: 'edited', terminal, ...(text !== undefined && { text }) });
   }
 
-  /** Brings what a command has asked of an address outside the model. An early run has fewer answers for a clone. */
-  submitDownload(terminal: string, status: number, text: string, isOfEarlyRun?: boolean): void {
+  /** Brings what a command has asked of an address outside the model. With `onlyManifests`, a clone fetches no other files. */
+  submitDownload(terminal: string, status: number, text: string, onlyManifests?: boolean): void {
     if (this.terminal(terminal).download === undefined) throw new Refusal(`terminal ${terminal} waits for no download`);
-    this.kernel.submit(KUBECTL, { type: 'downloaded', terminal, status, text, ...(isOfEarlyRun && { isOfEarlyRun }) });
+    this.kernel.submit(KUBECTL, {
+      type: 'downloaded',
+      terminal,
+      status,
+      text,
+      ...(onlyManifests && { onlyManifests }),
+    });
   }
 
   /** Copies files into the laptop's home directory, by their paths from there. */

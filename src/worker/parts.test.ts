@@ -147,7 +147,11 @@ const SCHEMA = { type: 'object', 'x-kubernetes-validations': [{ rule: "quantity(
 const INPUTS: readonly Act[] = [
   SCRIPT_IN_SECRET,
   script('bench', 'sleep 4; hey -z 5s -c 2 -q 5 http://web/; sleep 600', 'nicolaka/netshoot'),
-  request('GET', '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas'),
+  apply(
+    object('flowcontrol.apiserver.k8s.io/v1', 'FlowSchema', 'own', {
+      spec: { priorityLevelConfiguration: { name: 'exempt' } },
+    }),
+  ),
   { act: 'ask', users: { name: 'users', to: 'Service/default/web', perSecond: 5 } },
   script('client', 'while sleep 2; do wget -qO- web | md5sum; nslookup web; done'),
   script(
@@ -193,7 +197,6 @@ const INPUTS: readonly Act[] = [
   ),
   apply(...operator(CONFIG_MAPS.replace('Widget', 'Thing'))),
   request('GET', '/api/v1/nodes/kind-worker/proxy/healthz'),
-  request('GET', '/apis/networking.k8s.io/v1/ipaddresses'),
   { act: 'machine', command: { do: 'add' } },
   { act: 'inject', fault: { kind: 'chaos', everyMs: 3_000, forMs: 10_000, kinds: ['link-latency', 'clock-skew'] } },
   typed('kubectl label ns default pod-security.kubernetes.io/warn=restricted; kubectl get deviceclasses'),

@@ -9,6 +9,7 @@ import type { Disturbance } from '../kernel/disturbances.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { part } from '../kernel/parts.ts';
 import { ForeignReader, type Snapshot } from '../kernel/snapshot.ts';
+import { defineTable } from '../kernel/table.ts';
 import { nearestTick } from '../kernel/time.ts';
 import { componentOf, type Definitions, hostOf, type Machine, type Process } from '../kernel/types.ts';
 import type { MachineConfig } from '../os/node/config.ts';
@@ -18,6 +19,9 @@ import { LAPTOP, planMachines } from '../setup/machines.ts';
 import type { InputState, KernelAndInputs } from './state.ts';
 import { beginUsers } from './users/begin.ts';
 import { newUsersState } from './users/state.ts';
+
+// Older snapshots have such a table, which nothing reads.
+defineTable('containerd/cpu-debts');
 
 export function restartedState(definitions: Definitions, snapshot: Snapshot): KernelAndInputs {
   const reader = new ForeignReader(snapshot.shared);

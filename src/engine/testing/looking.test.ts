@@ -1,4 +1,4 @@
-/** What is stored only on demand reads the same on every route, whether or not somebody has asked for it before. */
+/** What few people ask for reads the same on every route, whether or not somebody has asked for it before. */
 
 import { describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../index.ts';

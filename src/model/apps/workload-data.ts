@@ -45,7 +45,9 @@ function placeOfClaim(store: ObjectStore, namespace: string, name: string): Plac
   const volume = store.get('PersistentVolume', '', claim?.spec?.volumeName ?? '') as PersistentVolume | undefined;
   const { hostPath, nodeAffinity } = volume?.spec ?? {};
   if (hostPath && !nodeAffinity) return { place: 'hostPathVolume', path: hostPath.path };
-  return { place: JSON.stringify(nodeAffinity ?? '').includes('hostname') ? 'localVolume' : 'volume' };
+  const requirements = nodeAffinity?.required?.nodeSelectorTerms.flatMap((term) => term.matchExpressions ?? []);
+  const isOnOneNode = requirements?.some(({ key }) => key.endsWith('hostname'));
+  return { place: isOnOneNode ? 'localVolume' : 'volume' };
 }
 
 interface Mount {

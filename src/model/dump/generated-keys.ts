@@ -39,8 +39,11 @@ export function removeGeneratedKeys(
       remove(data, ...Object.keys(data).filter((key) => `f:${key}` in fieldsAt(fieldsV1, 'f:data')));
       if (Object.keys(data).length === 0) remove(fieldsAt(manifest), 'data');
     }
-    if (!JSON.stringify(fieldsV1).includes('"f:caBundle"')) continue;
+    if (!hasCaBundle(fieldsV1)) continue;
     for (const webhook of [...listAt(manifest, 'webhooks'), fieldsAt(manifest, 'spec', 'conversion', 'webhook')])
       remove(fieldsAt(webhook, 'clientConfig'), 'caBundle');
   }
 }
+
+const hasCaBundle = (managed: unknown): boolean =>
+  Object.entries(fieldsAt(managed)).some(([name, inner]) => name === 'f:caBundle' || hasCaBundle(inner));

@@ -10,10 +10,11 @@ const NO_PORTS: readonly number[] = [];
 
 /** Those of its ports that only a probe names: the container declares others, and no argument or variable has the number. */
 export function onlyProbedPortsOf(container: Container): readonly number[] {
-  const { ports, command, args, env, livenessProbe, readinessProbe, startupProbe } = container;
+  const { ports, command = [], args = [], env = [], livenessProbe, readinessProbe, startupProbe } = container;
   if (!ports?.length || !(livenessProbe || readinessProbe || startupProbe)) return NO_PORTS;
   const undeclared = probedPortsOf(container).filter((port) => ports.every((one) => one.containerPort !== port));
   if (undeclared.length === 0) return NO_PORTS;
-  const numbers: string[] = JSON.stringify([command, args, env]).match(/\d+/g) ?? [];
+  const texts = [...command, ...args, ...env.flatMap(({ name, value = '' }) => [name, value])];
+  const numbers = texts.flatMap((text) => text.match(/\d+/g) ?? []);
   return [...new Set(undeclared)].filter((port) => !numbers.includes(String(port)));
 }

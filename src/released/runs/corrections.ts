@@ -3,7 +3,7 @@
  * failures, so a pod that now has one of them has fared differently.
  */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { ContainerStatus, Event, Pod } from '../../model/api/generated/types.ts';
+import type { Container, ContainerStatus, Event, Pod } from '../../model/api/generated/types.ts';
 import type { Missed } from '../../model/runs/run.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 
@@ -59,11 +59,18 @@ function overloadOf(
     .some(({ endpoints }) => endpoints.some(({ pod, answered }) => pod === key && answered > 0));
   if (!hasServed || (container.ready && container.restartCount === 0)) return undefined;
   // In those releases only a leak filled a server's memory, and without a limit only a command could be slow.
-  const isLeaking = JSON.stringify(metadata.annotations ?? {}).includes('leakMiB');
+  const isLeaking = Object.entries(metadata.annotations ?? {})
+    .flat()
+    .some((text) => text.includes('leakMiB'));
   if (container.lastState?.terminated?.reason === 'OOMKilled' && !isLeaking) return 'OOMKilled';
   const { cpu } = spec.containers.find(({ name }) => name === container.name)?.resources?.limits ?? {};
   return said.find((message) => TIMED_OUT.test(message) && (cpu !== undefined || !message.includes('timed out')));
 }
+
+const usesHttps = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): boolean =>
+  [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].some(
+    (handler) => handler?.httpGet?.scheme === 'HTTPS',
+  );
 
 function failedPods(cluster: SimulatedCluster): Missed[] {
   const events = cluster.list('Event') as Event[];
@@ -78,7 +85,7 @@ function failedPods(cluster: SimulatedCluster): Missed[] {
       const hasEnded =
         container.state?.running === undefined && (container.restartCount > 0 || container.state?.terminated);
       const isRedirected = (message: string): boolean =>
-        message.includes('probe failed: Get "https:') && !JSON.stringify(spec.containers).includes('"scheme":"HTTPS"');
+        message.includes('probe failed: Get "https:') && !spec.containers.some(usesHttps);
       const isOfTcpHook = (message: string): boolean =>
         message === 'PostStartHook failed' && spec.containers.some(({ lifecycle }) => lifecycle?.postStart?.tcpSocket);
       const why =

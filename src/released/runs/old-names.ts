@@ -4,7 +4,7 @@
  * the same prefix, the one that was created after about as many draws is its counterpart. UIDs, cluster IPs and node
  * ports are found in the same way.
  */
-import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { mapTexts, type SimulatedCluster } from '../../engine/cluster.ts';
 import { objectOfChoice } from '../../model/runs/run.ts';
 import { type Estimate, OldServer } from './old-estimates.ts';
 
@@ -37,13 +37,6 @@ const OTHER_SERVER_PENALTY = 100;
 /** So many other names of the run, the nearest ones, help to align a name. */
 const NEIGHBOURS = 6;
 
-function mapTexts<T>(value: T, change: (text: string) => string): T {
-  if (typeof value === 'string') return change(value) as T;
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => mapTexts(item, change)) as T;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapTexts(item, change)])) as T;
-}
-
 /** Everything in the texts of a value that may have been generated. */
 export function wordsIn(value: unknown): string[] {
   const words = new Set<string>();
@@ -54,8 +47,11 @@ export function wordsIn(value: unknown): string[] {
   return [...words];
 }
 
-const kindOf = (word: string): string =>
-  UID.test(word) ? 'uid' : /^\d+$/.test(word) ? 'nodePort' : /^[\d.]+$/.test(word) ? 'clusterIP' : 'name';
+function kindOf(word: string): string {
+  if (UID.test(word)) return 'uid';
+  if (/^\d+$/.test(word)) return 'nodePort';
+  return /^[\d.]+$/.test(word) ? 'clusterIP' : 'name';
+}
 
 /** The text that a user sees of a choice. */
 const wordOf = ({ choice: { key, value } }: Estimate): string =>

@@ -4,6 +4,7 @@ import type { Run, RunInput } from '../../model/runs/run.ts';
 import { MOST_WORKERS, tooManyWorkers } from '../../model/runs/sizes.ts';
 import { messageOf, type TextMistake } from '../../model/text/mistake.ts';
 import { readJson } from '../../model/text/read-json.ts';
+import { withLeniency } from '../../released/runs/old-files.ts';
 import { fromPayload, toPayload } from './payload.ts';
 
 const RUN_FORMAT = 'orrery-run';
@@ -56,7 +57,7 @@ export function readRun(text: string): Run {
     version: RUN_VERSION,
     statesLeniency: true,
     name: typeof run.name === 'string' && run.name.trim() !== '' ? run.name.slice(0, 60) : 'main',
-    options: run.statesLeniency === true ? options : { lenient: true, ...options },
+    options: withLeniency(options, run.statesLeniency),
     inputs: read,
     until: end,
     ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),

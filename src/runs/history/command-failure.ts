@@ -37,13 +37,3 @@ export interface CommandFailure {
   /** False for a failure in the middle of a line that only runs with an `ending` have recorded. */
   readonly isLineFailed: boolean;
 }
-
-/** Misspelt commands, missing arguments and files, taken names, and an API server that a fault has stopped. */
-const MISTAKE =
-  /command not found|unknown (?:command|flag|shorthand)|doesn't have a resource type|already exists|required flag|is required|must specify|does not exist|No such file|Unable to connect to the server|connection to the server .* was refused/i;
-/** The letters of a generated suffix. */
-const GENERATED = /-[b-df-hj-np-tv-xz24-9]{5}"/;
-
-/** Whether a command has failed for a reason for which it failed in every release, given the same commands before it. */
-export const failedAlways = ({ why }: CommandFailure): boolean =>
-  MISTAKE.test(why) || (why.includes('(NotFound)') && !GENERATED.test(why));

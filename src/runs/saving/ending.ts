@@ -3,7 +3,8 @@ import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { isSystemNamespace } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
-import type { LoadReport, Missed, Run } from '../../model/runs/run.ts';
+import type { LoadReport, Run } from '../../model/runs/run.ts';
+import { isBundledConfigMap } from '../../released/runs/old-files.ts';
 
 type Ending = NonNullable<Run['ending']>;
 
@@ -38,13 +39,6 @@ export function endingOf(cluster: SimulatedCluster): Ending {
   return Object.fromEntries(entries.sort(([one], [other]) => (one < other ? -1 : 1)).slice(0, MOST_ENTRIES));
 }
 
-/** Older runs installed the bundled ingress-nginx without its ConfigMap. Upstream's has a label with its version. */
-const isBundledConfigMap = ({ kind, metadata: { name, labels = {} } }: KubernetesObject): boolean =>
-  kind === 'ConfigMap' &&
-  name === 'ingress-nginx-controller' &&
-  'app.kubernetes.io/component' in labels &&
-  !('app.kubernetes.io/version' in labels);
-
 function stateOfNode({ status }: Node): string {
   return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ? 'Ready' : 'NotReady';
 }
@@ -77,16 +71,4 @@ export function differencesOf(saved: Ending, cluster: SimulatedCluster): NonNull
     lasts.every((last) => of <= last),
   );
   return names.flatMap((of) => (saved[of] === now[of] ? [] : { of, was: saved[of], is: now[of] }));
-}
-
-/** The first two releases pulled images from hosts such as registry.example.com, which no name server knows. */
-export function imagesOfUnknownHosts(cluster: SimulatedCluster): Missed[] {
-  const statuses = (cluster.list('Pod') as Pod[]).flatMap(({ status }) => [
-    ...(status?.initContainerStatuses ?? []),
-    ...(status?.containerStatuses ?? []),
-  ]);
-  const images = statuses.flatMap(({ image, state }) =>
-    state?.waiting?.message?.includes('no such host') ? image : [],
-  );
-  return [...new Set(images)].map((image) => ({ act: `pull ${image}`, why: 'no such host' }));
 }

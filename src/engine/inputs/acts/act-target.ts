@@ -34,7 +34,7 @@ export interface ActTarget {
   groupChanged(id: number): string | undefined;
   submitTyped(terminal: string, text: string, size?: TerminalSize, inherits?: string): void;
   submitFiles(terminal: string, files: Readonly<Record<string, string>>): void;
-  submitDownload(terminal: string, status: number, text: string, isOfEarlyRun?: boolean): void;
+  submitDownload(terminal: string, status: number, text: string, onlyManifests?: boolean): void;
   submitEdited(terminal: string, text?: string): void;
   startFault(fault: Fault): ActiveFault;
   heal(id?: string): void;

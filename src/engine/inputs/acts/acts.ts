@@ -73,7 +73,8 @@ const ACTS: Acts = {
     return () => ({});
   },
   download: (cluster, { terminal, status, text, url }) => {
-    cluster.submitDownload(terminal, status, text, url === undefined);
+    const onlyManifests = url === undefined;
+    cluster.submitDownload(terminal, status, text, onlyManifests);
     return () => ({});
   },
   copyFiles: (cluster, { terminal, files }) => {

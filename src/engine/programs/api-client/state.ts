@@ -65,7 +65,8 @@ export interface Downloaded extends BaseBody {
   readonly terminal: string;
   readonly status: number;
   readonly text: string;
-  readonly isOfEarlyRun?: boolean;
+  /** A clone fetches only manifests and scripts, because an early run has no answers for its other files. */
+  readonly onlyManifests?: boolean;
 }
 
 export interface Outcome {

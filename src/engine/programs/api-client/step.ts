@@ -55,8 +55,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
     return part('terminal').bring(contextOf(state, env), terminal, 'edit', text);
   }
   if (body.type === 'downloaded' && state.laptop) {
-    const { terminal, status, text, isOfEarlyRun = false } = body;
-    return part('terminal').bring(contextOf(state, env), terminal, 'download', { status, text, isOfEarlyRun });
+    const { terminal, status, text, onlyManifests = false } = body;
+    return part('terminal').bring(contextOf(state, env), terminal, 'download', { status, text, onlyManifests });
   }
   const heard = state.laptop && part('terminal').hear(contextOf(state, env), message);
   if (heard !== undefined) return heard;

@@ -25,7 +25,7 @@ export function* download(invocation: Output, address: string): Run<{ status: nu
   return INGRESS_FOR_KIND.test(url) ? { ...answer, text: yield* onMappedNode(invocation, answer.text) } : answer;
 }
 
-export function* fetchByBrowser(url: string): Run<{ status: number; text: string; isOfEarlyRun?: boolean }> {
+export function* fetchByBrowser(url: string): Run<{ status: number; text: string; onlyManifests?: boolean }> {
   return (yield { ask: 'download', url }) as { status: number; text: string };
 }
 

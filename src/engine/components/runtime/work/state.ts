@@ -77,8 +77,6 @@ export const WATCH_KEY = 'work/';
 
 const newBacklogs = defineTable<Backlog>('containerd/backlogs');
 const newBurns = defineTable<Burn>('containerd/burns');
-// Older snapshots have such a table, which nothing reads.
-defineTable('containerd/cpu-debts');
 
 export function workOf(state: { recentLoad?: NodeWork }): NodeWork {
   state.recentLoad ??= {

@@ -75,7 +75,7 @@ export function* git(argv: readonly string[], io: Io): Run {
     return fatal(
       `${repository} has more than ${MOST_FILES} manifests and scripts, or more than 4 MB of them. ${BRING_IT}`,
     );
-  const fetched = yield* fetchFiles(`${repository}/${branch}`, entries, listing.isOfEarlyRun === true);
+  const fetched = yield* fetchFiles(`${repository}/${branch}`, entries, listing.onlyManifests === true);
   if (typeof fetched === 'string') return fatal(`unable to access '${address}': ${fetched}`);
   io.world.makeDirectory(io.path(folder));
   if (io.world.list(io.path(folder)) === undefined)
@@ -93,10 +93,10 @@ export function* git(argv: readonly string[], io: Io): Run {
 type FetchedFile = Entry & { readonly text: string };
 
 /** As many of the useful files as the limits allow, and what their links lead to; or why one could not be fetched. */
-function* fetchFiles(source: string, entries: readonly Entry[], isOfEarlyRun: boolean): Run<FetchedFile[] | string> {
+function* fetchFiles(source: string, entries: readonly Entry[], onlyManifests: boolean): Run<FetchedFile[] | string> {
   const queue = new Set(firstFiles(entries));
   const add = (more: readonly Entry[]): void => {
-    for (const entry of isOfEarlyRun ? [] : more)
+    for (const entry of onlyManifests ? [] : more)
       if (queue.size < MOST_FILES && canFetch(entry) && !isTooMuch([...queue, entry])) queue.add(entry);
   };
   add(usefulFiles(entries));
