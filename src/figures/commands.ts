@@ -1,6 +1,7 @@
 /** What a figure needs to know of a command line. */
 
-import type { SimulatedCluster } from '../engine/cluster.ts';
+import { ranLinesIn, type SimulatedCluster } from '../engine/cluster.ts';
+import { summaryOf } from '../model/protocol/ran-line.ts';
 import type { Step } from '../model/steps/steps.ts';
 import { withoutEscapes } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
@@ -15,9 +16,13 @@ export function sleepMsOf(step: Step | undefined): number | undefined {
   return amount === undefined ? undefined : Number(amount) * (unit === 'm' ? 60_000 : 1_000);
 }
 
-/** The line that says why it has failed. */
-export const errorAmong = (printed: readonly string[]): string | undefined =>
-  printed.find((line) => /error/i.test(line)) ?? printed[0];
+/** The line that says why the last command at a terminal has failed. */
+export function errorAt(cluster: SimulatedCluster, terminal: string): string | undefined {
+  const line = ranLinesIn(cluster.kernel, terminal).at(-1);
+  const errors = line === undefined ? [] : summaryOf(line).errors.map(withoutEscapes);
+  // Warnings and remarks may stand before it.
+  return errors.find((one) => /error/i.test(one)) ?? errors[0];
+}
 
 /** An error as the end of a sentence. */
 export function reasonIn(error: string): string {

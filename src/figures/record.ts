@@ -22,7 +22,7 @@ import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
 import { watchCluster } from '../server/headless/scene.ts';
 import { TrafficAudit, type TrafficFinding } from '../server/headless/traffic-audit.ts';
-import { errorAmong, sleepMsOf } from './commands.ts';
+import { errorAt, sleepMsOf } from './commands.ts';
 import { figureAt } from './controls/values.ts';
 import { defaultsOf } from './defaults.ts';
 import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';
@@ -282,13 +282,7 @@ class FigureRun {
     const { story } = this.#recorder;
     const check = ({ name: path, do: [step] = [] }: Stop): void => {
       if (typeof step !== 'string' || mayFail || this.#isAtWork || cluster.terminal(TERMINAL).status === 0) return;
-      const lines = performer.watch.printed.map(({ text, isCommand }) => (isCommand ? '' : text));
-      const own = lines.slice(lines.lastIndexOf('') + 1);
-      throw new SetbackError({
-        why: 'refused',
-        path: `${path}.status`,
-        what: errorAmong(own) ?? step,
-      });
+      throw new SetbackError({ why: 'refused', path: `${path}.status`, what: errorAt(cluster, TERMINAL) ?? step });
     };
     for (const [i, stop] of stops.entries()) {
       const caption = this.#recorder.captions.all.find(({ path }) => path === stop.name);

@@ -1,6 +1,7 @@
-import { FAULT_KINDS, outlineOf, outputOfRead, type SimulatedCluster } from '../engine/cluster.ts';
+import { FAULT_KINDS, outlineOf, outputOfRead, ranLinesIn, type SimulatedCluster } from '../engine/cluster.ts';
 import { part } from '../engine/kernel/parts.ts';
 import type { Query, QueryAnswers } from '../model/channel/query.ts';
+import { summaryOf } from '../model/protocol/ran-line.ts';
 import type { Run } from '../model/runs/run.ts';
 import { digestOf } from '../runs/saving/digest.ts';
 import { tryApply } from './try-apply.ts';
@@ -46,8 +47,10 @@ export function answerOf(
       return cluster.logs(query.namespace, query.pod, query.container);
     case 'follow':
       return cluster.follow(query.id ?? query.like) ?? null;
-    case 'terminal':
-      return cluster.terminal(query.id, query.since);
+    case 'terminal': {
+      const last = ranLinesIn(cluster.kernel, query.id).at(-1);
+      return { ...cluster.terminal(query.id, query.since), summary: last && summaryOf(last) };
+    }
     case 'commandHistory':
       return cluster.commandHistory(query.id);
     case 'laptop':

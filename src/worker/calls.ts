@@ -1,5 +1,5 @@
 /** Answers the calls of src/model/channel/calls.ts. */
-import { Lookahead } from '../engine/cluster.ts';
+import { Lookahead, lastTypedWriteAt } from '../engine/cluster.ts';
 import { part } from '../engine/kernel/parts.ts';
 import type {} from '../lessons/format/calls.ts';
 import type { CallMessage, CallReply, RunCalls, Services } from '../model/channel/calls.ts';
@@ -43,6 +43,7 @@ function runCalls(history: History, player: Player): RunCalls {
       history.input({ act: 'ask', users }, () => {});
       return null;
     },
+    lastTypedWriteAt: () => lastTypedWriteAt(history.cluster.kernel) ?? null,
     story({ since, telling, until = Number.POSITIVE_INFINITY }) {
       const ahead = history.ahead(since);
       const look = new Lookahead(ahead.copy, telling, Math.min(until, ahead.until));

@@ -6,3 +6,6 @@ import { kubectlIn } from './refused-objects.ts';
 /** The last command lines of a terminal, oldest first, with the commands that the shell has run for each. */
 export const ranLinesIn = (kernel: Kernel, terminal: string): readonly RanLine[] =>
   ranLinesOf(kubectlIn(kernel)?.laptop, terminal);
+
+/** When a typed command last changed more than its own shell, or may have. */
+export const lastTypedWriteAt = (kernel: Kernel): number | undefined => kubectlIn(kernel)?.laptop?.forDisplay?.wroteAt;

@@ -3,10 +3,9 @@ import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files, Step } from '../../model/steps/steps.ts';
 import { refusalOf } from '../../runs/history/playhead.ts';
 import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
-import { withoutEscapes } from '../../runs/steps/typed-commands.ts';
 import { TERMINAL, type Watch } from '../../runs/steps/watch.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
-import { errorAmong, sleepMsOf, TERMINALS } from '../commands.ts';
+import { errorAt, sleepMsOf, TERMINALS } from '../commands.ts';
 import { TEXT } from '../text.ts';
 
 /** By then the shell has read what was typed. */
@@ -92,12 +91,11 @@ export class Sequences {
 
   #begin(sequence: Sequence, step: Step): void {
     const performer = this.#performer;
-    const { cluster, commands } = performer.watch;
+    const { commands } = performer.watch;
     if (typeof step === 'string') {
       const id = TERMINALS.find((one) => this.#isFree(one));
       if (id === undefined) throw new SetbackError({ why: 'refused', path: sequence.path, what: TEXT.controls.busy });
-      const { from, text } = cluster.terminal(id);
-      sequence.terminal = { id, from: from + text.length, command: step };
+      sequence.terminal = { id, command: step };
       performer.terminal = id;
     }
     this.#acting = sequence;
@@ -113,12 +111,11 @@ export class Sequences {
 
   #hasEnded(sequence: Sequence): boolean {
     if (sequence.terminal === undefined) return true;
-    const { id, from } = sequence.terminal;
-    const { waitsFor, status, text } = this.#performer.watch.cluster.terminal(id, from);
+    const { id } = sequence.terminal;
+    const { cluster } = this.#performer.watch;
+    const { waitsFor, status } = cluster.terminal(id, Number.MAX_SAFE_INTEGER);
     if (waitsFor !== 'command') return false;
-    // The first line is the command, and the last one the next prompt.
-    const printed = withoutEscapes(text).split('\n').slice(1, -1);
-    if (status !== 0) this.#fail(sequence, errorAmong(printed) ?? TEXT.controls.exitStatus(status));
+    if (status !== 0) this.#fail(sequence, errorAt(cluster, id) ?? TEXT.controls.exitStatus(status));
     return true;
   }
 

@@ -1,5 +1,6 @@
 /** What was done in a run, as the actions of a lesson or a figure, each with its time. */
 
+import { leavesNoTrace } from '../../model/protocol/ran-line.ts';
 import type { Run } from '../../model/runs/run.ts';
 import type { ActionsOfRun } from '../format/calls.ts';
 import { readLesson } from '../read/read.ts';
@@ -15,7 +16,12 @@ export function actionsOf(run: Run): ActionsOfRun {
     if ('line' in one) {
       const [steps = []] = one.host === undefined ? waysOf(one) : [];
       const hasFailed = one.hasFailed || one.isInterrupted || one.endedAt === undefined;
-      return steps.map((step) => ({ at: one.at, step, hasFailed: hasFailed && step === steps.at(-1) }));
+      return steps.map((step) => ({
+        at: one.at,
+        step,
+        hasFailed: hasFailed && step === steps.at(-1),
+        leavesNoTrace: one.ran !== undefined && leavesNoTrace(one.ran),
+      }));
     }
     const step = stepOf(one);
     return [{ at: one.at, step: isValid({ stops: [{ name: 'x', do: [step] }] }) ? step : { act: one.act } }];

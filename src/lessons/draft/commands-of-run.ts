@@ -1,6 +1,8 @@
 /** Replays a run to find out which command lines its terminals really ran, and what became of each. */
-import { createCluster, type Message, type SimulatedCluster } from '../../engine/cluster.ts';
+
+import { createCluster, type Message, ranLinesIn, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/protocol/act.ts';
+import type { RanLine } from '../../model/protocol/ran-line.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { Playhead, scriptOf } from '../../runs/history/playhead.ts';
 
@@ -15,6 +17,8 @@ export interface Command {
   endedAt?: number;
   isInterrupted?: boolean;
   hasFailed?: boolean;
+  /** The shell's record of it. */
+  ran?: RanLine | undefined;
   /** The file that it opened in an editor, and what was saved. */
   edit?: { readonly path: string; readonly before: string; readonly after?: string };
   readonly downloads: { readonly url: string; readonly text: string }[];
@@ -94,7 +98,10 @@ class TerminalFollower {
     const { cluster } = this;
     for (const [id, terminal] of this.terminals) {
       const history = cluster.commandHistory(id);
-      for (const line of addedTo(terminal.history, history)) this.begin(terminal, line);
+      const added = addedTo(terminal.history, history);
+      const ran = ranLinesIn(cluster.kernel, id);
+      if (terminal.running) terminal.running.ran = ran.at(-1 - added.length);
+      for (const [i, line] of added.entries()) this.begin(terminal, line, ran.at(i - added.length));
       terminal.history = history;
       const { waitsFor, host, status } = cluster.terminal(id, Number.MAX_SAFE_INTEGER);
       terminal.host = host;
@@ -118,14 +125,14 @@ class TerminalFollower {
     }
   }
 
-  private begin(terminal: Terminal, line: string): void {
+  private begin(terminal: Terminal, line: string, ran: RanLine | undefined): void {
     const lines = line.split('\n');
     const place = terminal.waiting.indexOf(lines[0] ?? '');
     // What stood before it was read by the previous command.
     const before = terminal.waiting.splice(0, place < 0 ? 0 : place + lines.length).slice(0, place);
     terminal.running?.input.push(...before.filter((one) => one.trim() !== ''));
     this.end(terminal);
-    terminal.running = { at: this.cluster.now, line: line.trim(), host: terminal.host, input: [], downloads: [] };
+    terminal.running = { at: this.cluster.now, line: line.trim(), ran, host: terminal.host, input: [], downloads: [] };
     this.done.push(terminal.running);
   }
 

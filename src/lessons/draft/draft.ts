@@ -62,7 +62,7 @@ function* withEarlyDraft(run: RunToDraft): Generator<DraftProgress, Draft> {
 
 /** Plain commands play with any seed. Faults and generated names may meet another cluster. */
 function dependsOnSeed(run: RunToDraft, done: Done): boolean {
-  const text = JSON.stringify(done);
+  const text = JSON.stringify(done.map((one) => ('line' in one ? { ...one, ran: undefined } : one)));
   return (
     done.some((one) => 'act' in one && !SAME_WITH_ANY_SEED.includes(one.act.act)) ||
     [...findingsOf(run.choices).keys()].some((name) => text.includes(name))
@@ -167,7 +167,7 @@ class Drafter {
     const isFull = this.stops.length >= MOST_STOPS || JSON.stringify([this.stops, stop]).length > MOST_CHARS;
     if (isFull || !isValid({ stops: [stop] })) return false;
     const played: Played[] = [];
-    let result: Pick<DraftedStop, 'steps' | 'unfinished' | 'subjects' | 'stopped' | 'output'> = {
+    let result: DraftedStop = {
       steps: [],
       subjects: [],
       output: [],
@@ -194,6 +194,8 @@ class Drafter {
             unfinished: whole.filter(({ ms }) => ms > end - since),
             subjects: told[0]?.objects.filter((key) => has(before.cluster, key) && has(host.cluster, key)) ?? [],
             output: printed.flatMap(({ text, isCommand }) => (isCommand ? [] : text)),
+            changesNothing: command !== undefined && !printed.some(({ hasWritten }) => hasWritten),
+            isRefused: printed.find(({ isCommand }) => !isCommand)?.isError,
           };
         }
         played.push({ cluster: host.cluster, names });

@@ -2,6 +2,7 @@
 
 import { load } from 'js-yaml';
 import { namespaceFlagOf } from '../../model/protocol/command-line.ts';
+import { leavesNoTrace } from '../../model/protocol/ran-line.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { quoted, sh, withInput } from '../../model/text/shell-word.ts';
 import type { Command, OtherAct } from './commands-of-run.ts';
@@ -32,22 +33,24 @@ export function waysOf(command: Command): Step[][] {
   return isInterrupted || command.endedAt === undefined ? [limited] : [[...written, local], limited];
 }
 
-const WATCHES = /^(watch |(kubectl|k) (get|logs|events|rollout status) )[^;&]*$/;
+/** Nothing is lost if such a command ends early. */
+const onlyWatches = ({ ran }: Command): boolean =>
+  ran !== undefined && leavesNoTrace(ran) && ran.access?.reads.includes('objects') === true;
 
 /** The same for a lesson's one terminal. A command that was still running at the next action must not delay that. */
 export function waysBefore(command: Command, nextAt = Infinity): Step[][] {
   const { line, input, edit, downloads, endedAt = Infinity } = command;
   const ways = waysOf(command);
   if (endedAt <= nextAt + 1_000 || edit || input.length > 0 || downloads.length > 0 || ways.length === 0) return ways;
-  if (WATCHES.test(line)) return [[withTimeout(line, { ...command, endedAt: nextAt })]];
+  if (onlyWatches(command)) return [[withTimeout(line, { ...command, endedAt: nextAt })]];
   const spareMs = command.isInterrupted ? 0 : 1000 * MOST_SECONDS;
   return [[`${withTimeout(line, { ...command, endedAt: endedAt + spareMs })} &`], ...ways];
 }
 
 /** A command that was still at work when the run ended gets the time to finish. */
 export function waysToFinish(command: Command): Step[][] {
-  const { line, at, endedAt = at + 1000 * MOST_SECONDS } = command;
-  return waysOf(WATCHES.test(line) ? command : { ...command, endedAt });
+  const { at, endedAt = at + 1000 * MOST_SECONDS } = command;
+  return waysOf(onlyWatches(command) ? command : { ...command, endedAt });
 }
 
 function withTimeout(line: string, { at, endedAt = at }: Command): string {

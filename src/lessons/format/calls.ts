@@ -139,6 +139,9 @@ export interface DraftedStop extends Pick<Stop, 'prepare' | 'let' | 'do' | 'ends
   readonly stopped?: readonly string[];
   /** What the command has printed. */
   readonly output: readonly string[];
+  readonly changesNothing?: boolean;
+  /** The command has failed with the first thing that it tried. */
+  readonly isRefused?: boolean;
 }
 
 export interface Draft {
@@ -291,7 +294,13 @@ export interface Review {
 
 export interface ActionsOfRun {
   readonly cluster: ClusterOptions;
-  readonly actions: readonly { readonly at: number; readonly step: Step; readonly hasFailed?: boolean }[];
+  readonly actions: readonly {
+    readonly at: number;
+    readonly step: Step;
+    readonly hasFailed?: boolean;
+    /** It is a command without which the run would be the same. */
+    readonly leavesNoTrace?: boolean;
+  }[];
   /** Those whose names were generated. */
   readonly pods: readonly { readonly name: string; readonly namespace: string }[];
 }

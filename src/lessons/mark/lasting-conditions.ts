@@ -1,14 +1,15 @@
 /** Which conditions of an exercise describe a state that should last, and which pods that state depends on. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { seemsToChange } from '../../released/lessons/old-rules/changing-lines.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
 import { ownObjectsOf, wantedBy } from '../../runs/steps/own-objects.ts';
-import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
+import { changingLinesSince, commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';
-import { READS } from './under-way.ts';
 
 /** What a goal without `until` asks for. */
 export const SERVED: Condition = { load: 'failing', count: 0 };
@@ -70,11 +71,21 @@ export function lastingConditionsOf(exercise: Exercise, isGoal: boolean): Condit
 }
 
 /** The pods that the conditions are about, that the reader has worked on by hand, or whose address is relied on. */
-export function podsConcerned({ cluster, start }: Watch, conditions: readonly Condition[], isGoal: boolean): Pod[] {
+export function podsConcerned(
+  { cluster, start }: Watch,
+  conditions: readonly Condition[],
+  exercise: Exercise,
+  isGoal: boolean,
+): Pod[] {
   const meant = new Set(conditions.flatMap(leavesOf).flatMap((one) => podsMeantBy(cluster, one).map(nameOf)));
   if (meant.size === 0) return [];
   const wordsIn = (text: string): Set<string> => new Set(text.match(/(?<![=\w.-])[\w.-]+/g));
-  const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) => (READS.test(line) ? [] : line));
+  const lengths = terminalLengths(start);
+  const lines = exercise.guessesChanges
+    ? commandsSince(cluster, lengths)
+        .map(({ line }) => line)
+        .filter(seemsToChange)
+    : changingLinesSince(cluster, lengths);
   const typed = wordsIn(lines.join(' '));
   // The lesson's users would stop with the pod that they call from. A pod's own calls go on in its replacement.
   const senders = cluster.users().flatMap(({ spec, isScript }) => (isScript || spec.fromWorkload ? [] : [spec.from]));

@@ -1,11 +1,12 @@
 /** Tries whether a fix lasts: a copy of the cluster replaces the pods concerned, and runs on. */
 
-import { type Act, perform, type SimulatedCluster } from '../../engine/cluster.ts';
+import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
+import { seemsToChange } from '../../released/lessons/old-rules/changing-lines.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
 import { valuesAt } from '../../runs/steps/fields.ts';
 import { Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
@@ -15,7 +16,6 @@ import type { FailedAttempt } from '../format/tasks.ts';
 import { flawOf } from './flaws.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';
 import { lastingConditionsOf, nameOf, podsConcerned, SERVED } from './lasting-conditions.ts';
-import { READS } from './under-way.ts';
 
 /** By then the old pods have stopped answering. */
 const STOPPING_MS = 4_000;
@@ -55,13 +55,14 @@ const solutions = new WeakMap<SimulatedCluster, Map<string, Trial | undefined>>(
 
 const keyOf = ({ since }: Watch, exercise: Exercise): string => JSON.stringify([since, conditionsOf(exercise)]);
 
-function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
-  const onlyReads = (text: string): boolean =>
-    text
-      .trim()
-      .split('\n')
-      .every((line) => READS.test(line));
-  const act = kernel.log.acts.findLast(({ body }) => body.type !== 'typed' || !onlyReads(body.text));
+function lastChangeIn({ kernel, faults }: SimulatedCluster, { guessesChanges }: Exercise): string {
+  const wroteAt = lastTypedWriteAt(kernel) ?? Number.NEGATIVE_INFINITY;
+  const act = kernel.log.acts.findLast(({ body, dueAt }) => {
+    if (body.type !== 'typed') return true;
+    if (guessesChanges) return body.text.trim().split('\n').some(seemsToChange);
+    // Ctrl-C is no line, and may end something that the cluster has felt.
+    return dueAt <= wroteAt || !body.text.endsWith('\n');
+  });
   return `${act?.id} ${faults.length}`;
 }
 
@@ -76,8 +77,8 @@ const deletionOf = (pod: string): Act => ({
   },
 });
 
-function tryReplacing(watch: Watch, conditions: readonly Condition[], isGoal: boolean, seeksFlaws = true): Trial {
-  const concerned = podsConcerned(watch, conditions, isGoal);
+function tryReplacing(watch: Watch, conditions: readonly Condition[], repair: Repair, seeksFlaws = true): Trial {
+  const concerned = podsConcerned(watch, conditions, repair.exercise, repair.isGoal ?? false);
   const flaw = seeksFlaws ? flawOf(watch, conditions, concerned) : undefined;
   if (flaw) return { pods: [], lost: conditions.map((one) => JSON.stringify(one)), flaw };
   const pods = concerned.map(nameOf);
@@ -116,7 +117,7 @@ function trySolution(start: SimulatedCluster, repair: Repair): Trial | undefined
     if (error instanceof SetbackError) return undefined;
     throw error;
   }
-  return tryReplacing(performer.watch, lasting, isGoal);
+  return tryReplacing(performer.watch, lasting, repair);
 }
 
 function trialOfSolution(watch: Watch, repair: Repair): Trial | undefined {
@@ -130,16 +131,16 @@ function trialOfSolution(watch: Watch, repair: Repair): Trial | undefined {
 
 /** Nobody is asked for more than the solution achieves, unless the author insists with `lasts`. */
 function tryRepair(watch: Watch, repair: Repair, conditions: readonly Condition[]): Trial {
-  const { exercise, isGoal = false } = repair;
+  const { exercise } = repair;
   const hasSolution = exercise.solution.length > 0;
-  let trial = tryReplacing(watch, conditions, isGoal);
+  let trial = tryReplacing(watch, conditions, repair);
   if (trial.flaw) {
     // To switch a Service to a new app may be the very task, and only a solution can show that it is not.
     const isFlaw = hasSolution
       ? trialOfSolution(watch, repair)?.flaw?.why !== trial.flaw.why
       : trial.flaw.why !== 'redirected';
     if (isFlaw) return trial;
-    trial = tryReplacing(watch, conditions, isGoal, false);
+    trial = tryReplacing(watch, conditions, repair, false);
   }
   if (trial.lost.length === 0 || exercise.lasts || !hasSolution) return trial;
   const solved = trialOfSolution(watch, repair);
@@ -148,7 +149,7 @@ function tryRepair(watch: Watch, repair: Repair, conditions: readonly Condition[
 
 function verdictOf(watch: Watch, exercise: Exercise): Verdict | undefined {
   const known = verdicts.get(watch.cluster)?.get(keyOf(watch, exercise));
-  return known && known.change === lastChangeIn(watch.cluster) ? known : undefined;
+  return known && known.change === lastChangeIn(watch.cluster, exercise) ? known : undefined;
 }
 
 /** The conditions that hold now and would not last. Only those `among` some are tried, if these are given. */
@@ -159,7 +160,7 @@ export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly 
   if (conditions.length === 0) return [];
   let verdict = verdictOf(watch, exercise);
   if (verdict === undefined) {
-    verdict = { ...tryRepair(watch, repair, conditions), change: lastChangeIn(cluster) };
+    verdict = { ...tryRepair(watch, repair, conditions), change: lastChangeIn(cluster, exercise) };
     stopIfPartMissed();
     verdicts.set(cluster, (verdicts.get(cluster) ?? new Map()).set(keyOf(watch, exercise), verdict));
   }
@@ -180,5 +181,5 @@ export function showRelapse(host: StepHost, watch: Watch, exercise: Exercise): v
   if (!verdict?.lost.length || verdict.pods.length === 0 || verdict.isShown) return;
   for (const pod of verdict.pods) host.input(deletionOf(pod), () => {});
   verdict.isShown = true;
-  verdict.change = lastChangeIn(host.cluster);
+  verdict.change = lastChangeIn(host.cluster, exercise);
 }

@@ -1,13 +1,11 @@
 /** Finds out whether the reader has done enough for a task, while the cluster is still at work on it. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
-import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
+import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 
 const LOOKS_AHEAD_MS = 35_000;
-/** A single command that changes nothing is not worth a look ahead. */
-export const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
 
 interface Forecast {
   /** When the stop began. */
@@ -25,9 +23,7 @@ const faultsIn = ({ faults }: SimulatedCluster): string => faults.map(({ id }) =
 
 /** Whether an open task gets done in a copy of the cluster in which nobody does any more, but not within `soonMs`. */
 export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, { until }: Task, soonMs = 0): boolean {
-  const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) =>
-    line === '' || READS.test(line) ? [] : line,
-  );
+  const lines = changingLinesSince(cluster, terminalLengths(start));
   const isOnlyTyped = [until].flat().every((one) => [one.any ?? one].flat(2).every(({ ran, output }) => ran ?? output));
   let forecast = forecasts.get(cluster);
   // A switch or a plug in the picture is work too, also once it has been put back.

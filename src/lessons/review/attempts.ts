@@ -1,4 +1,5 @@
 /** Plays what a student might do in a copy of the cluster, and marks it as the page would. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
@@ -6,6 +7,7 @@ import { SetbackError } from '../../model/steps/setback.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
 import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
 import { PATIENCE_MS, Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
 import { GOAL_SECONDS, type Goal, type Task } from '../format/lesson.ts';
@@ -43,6 +45,26 @@ export function copyAfter(steps: readonly Step[], cluster: SimulatedCluster, ms 
   perform(performer, steps);
   unlessStuck(() => performer.pass(ms));
   return copy;
+}
+
+/** Those of the steps that change something, when they are done in turn. What follows a step that is stuck may do so. */
+export function changingSteps(steps: readonly Step[], cluster: SimulatedCluster): Step[] {
+  const copy = cluster.fork();
+  const performer = new Performer(stepHostOf(copy), {});
+  let isStuck = false;
+  return steps.filter((step) => {
+    const lengths = terminalLengths(copy);
+    isStuck ||= !perform(performer, [step]);
+    if (typeof step !== 'string') return changesSomething(step, cluster);
+    return isStuck || changingLinesSince(copy, lengths).length > 0;
+  });
+}
+
+/** A solution may write a file as it is, in case the reader has changed it. */
+function changesSomething(step: Exclude<Step, string>, cluster: SimulatedCluster): boolean {
+  if (!('write' in step)) return !('wait' in step);
+  const lines = (text = ''): string => text.replace(/^\s*#.*\n/gm, '').trim();
+  return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
 }
 
 export const withoutWaits = (steps: readonly Step[]): Step[] =>

@@ -1,4 +1,5 @@
 /** Puts the tasks, the goal or the exam of a stop to the test with wrong fixes, and words what passes as doubts. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
@@ -7,10 +8,19 @@ import type { Doubt, StopData } from '../format/calls.ts';
 import type { Exam, Goal, Task } from '../format/lesson.ts';
 import { filesOfSteps } from '../format/named-files.ts';
 import { enter, unlessStuck } from '../play/stops.ts';
-import { copyAfter, MINUTE_MS, passedExam, passedGoal, passedTasks, type Setting, withoutWaits } from './attempts.ts';
+import {
+  changingSteps,
+  copyAfter,
+  MINUTE_MS,
+  passedExam,
+  passedGoal,
+  passedTasks,
+  type Setting,
+  withoutWaits,
+} from './attempts.ts';
 import { otherResultIn } from './differences.ts';
 import { harmOf, isPutToTest } from './other-order.ts';
-import { changesSomething, commandsOf } from './subjects.ts';
+import { commandsOf } from './subjects.ts';
 import { inFlowStyle, withCondition, withVariables } from './suggestions.ts';
 import { type Exercise, type PassedFix, passedFixesOf, SPARE_MS, type Tally } from './wrong-fixes.ts';
 
@@ -118,7 +128,14 @@ export function wrongFixesOfExam(tested: TestedStop, unprepared: SimulatedCluste
 export function wrongOrderOfTasks(tested: TestedStop, index: number, setting: Setting): Found[] {
   const { cluster } = setting;
   const pair = filled(tested.stop.tasks ?? [], tested.names).slice(index, index + 2);
-  const [first, second] = pair.filter(({ solution }) => solution.some((step) => changesSomething(step, cluster)));
+  const changing =
+    pair.length < 2
+      ? []
+      : changingSteps(
+          pair.flatMap(({ solution }) => solution),
+          cluster,
+        );
+  const [first, second] = pair.filter(({ solution }) => solution.some((step) => changing.includes(step)));
   if (first === undefined || second === undefined) return [];
   const pause = `sleep ${SPARE_MS / 1000}`;
   const right = [...first.solution, pause, ...second.solution];

@@ -8,10 +8,10 @@ import { fieldAt } from '../../runs/steps/fields.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import type { Task } from '../format/lesson.ts';
 import { unlessStuck } from '../play/stops.ts';
-import { copyAfter, perform, withoutWaits } from './attempts.ts';
+import { changingSteps, copyAfter, perform, withoutWaits } from './attempts.ts';
 import { otherResultIn, workloadsConcerned } from './differences.ts';
 import { drainedBy } from './missed-purpose.ts';
-import { changesSomething, isCountedBy, isNamedIn, singleSteps } from './subjects.ts';
+import { isCountedBy, isNamedIn, singleSteps } from './subjects.ts';
 import { ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 const WATCHED_MS = 5_000;
@@ -47,9 +47,10 @@ const MOST_SWAPS = 3;
 /** Each step that changes the cluster, before the one that it should follow. */
 export function otherOrdersOf({ solution }: Task, before: SimulatedCluster): WrongWay[] {
   const steps = withoutWaits(singleSteps(solution));
+  if (steps.length < 2) return [];
+  const changing = changingSteps(singleSteps(solution), before);
   const isChange = (step: Step): boolean =>
-    changesSomething(step, before) &&
-    (typeof step === 'string' ? /\b(kubectl|helm|ssh) /.test(step) : !('write' in step));
+    changing.includes(step) && (typeof step === 'string' ? /\b(kubectl|helm|ssh) /.test(step) : !('write' in step));
   const places = steps.flatMap((step, i) => (isChange(step) ? i : []));
   return places.slice(1, 1 + MOST_SWAPS).map((place, i): WrongWay => {
     const earlier = places[i] as number;

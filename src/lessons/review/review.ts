@@ -16,7 +16,7 @@ import { streakOf } from '../mark/goals.ts';
 import { solveTasks } from '../mark/tasks.ts';
 import { enter, play, stopRunOf, unlessStuck } from '../play/stops.ts';
 import { attempt } from '../play/trial.ts';
-import { copyAfter, MINUTE_MS, passedTasks, withoutWaits } from './attempts.ts';
+import { changingSteps, copyAfter, MINUTE_MS, passedTasks, withoutWaits } from './attempts.ts';
 import { omissionsIn } from './changed-fields.ts';
 import { podChangesIn } from './changed-pods.ts';
 import { missingWorkIn, repeatsCount, unnamedWorkIn, withoutEarlierRepairs, workloadsFor } from './earlier-work.ts';
@@ -36,7 +36,7 @@ import { misnamedIn } from './misnamed.ts';
 import { cordonsFor, deadServicesIn, drainedBy, grantsFor } from './missed-purpose.ts';
 import { standInsFor } from './stand-ins.ts';
 import { uncheckedRepairsOf } from './stopped-parts.ts';
-import { changesSomething, nameOf, singleSteps } from './subjects.ts';
+import { nameOf, singleSteps } from './subjects.ts';
 import { inFlowStyle, withVariables } from './suggestions.ts';
 import { passedFixesOf, type Tally } from './wrong-fixes.ts';
 import { slipsIn } from './wrong-work.ts';
@@ -187,12 +187,11 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   const isWaiting = steps.every((step) => (typeof step === 'string' ? step.startsWith('sleep') : 'wait' in step));
   if (isWaiting) return [];
   if (passed(task, [], cluster, start)) return [{ kind: 'idle', ...at }];
+  const changing = changingSteps(steps, cluster);
   const needless = steps.find((step, i) => {
     const weaker = drainedBy(step);
     const rest = steps.toSpliced(i, 1, ...(weaker ? [sh`kubectl cordon ${weaker}`] : []));
-    return (
-      changesSomething(step, cluster) && rest.length > 0 && passed(task, rest, cluster, start, tasks.slice(0, index))
-    );
+    return changing.includes(step) && rest.length > 0 && passed(task, rest, cluster, start, tasks.slice(0, index));
   });
   const node = needless && drainedBy(needless);
   if (node) return [{ kind: 'cordoned', ...at, part: node }];

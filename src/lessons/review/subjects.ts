@@ -1,5 +1,3 @@
-/** Which objects a task's sentences, steps and conditions are about. */
-import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Conditions } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
@@ -7,17 +5,6 @@ import { fieldAt } from '../../runs/steps/fields.ts';
 
 export const textsOf = (step: Step): string[] =>
   typeof step === 'string' ? [step] : 'apply' in step ? [step.apply] : 'write' in step ? Object.values(step.write) : [];
-
-const ONLY_LOOKS =
-  /^(sleep|echo|cat|ls|curl|helm (search|show|list|status|history)|kubectl (exec .* -- (ls|cat|printenv)|get|describe|logs|top|wait|auth|explain|rollout (status|history)))\b/;
-
-/** A solution may write a file as it is, in case the reader has changed it. */
-export function changesSomething(step: Step, cluster: SimulatedCluster): boolean {
-  if (typeof step === 'string') return !ONLY_LOOKS.test(step) || /[>|]/.test(step);
-  if (!('write' in step)) return !('wait' in step);
-  const lines = (text = ''): string => text.replace(/^\s*#.*\n/gm, '').trim();
-  return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
-}
 
 export const nameOf = (step: Step): string =>
   typeof step === 'string'

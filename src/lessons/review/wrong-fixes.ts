@@ -1,11 +1,12 @@
 /** Tries the four kinds of wrong fix on a task, a goal or a task of an exam, and says what would rule out those that pass. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { WrongWork } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
-import { copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
+import { changingSteps, copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
 import { changedValuesIn, isSpelledOut } from './changed-values.ts';
 import { versionsIn, workloadsConcerned } from './differences.ts';
 import { evidenceDeletedIn } from './evidence.ts';
@@ -13,7 +14,7 @@ import { disposalsIn, removalsFor } from './lazy-work.ts';
 import { extraGrantsFor, grantsFor } from './missed-purpose.ts';
 import { hurriedDrainsOf, otherOrdersOf } from './other-order.ts';
 import { standInsFor } from './stand-ins.ts';
-import { changesSomething, commandsOf } from './subjects.ts';
+import { commandsOf } from './subjects.ts';
 import { symptomsTreatedIn } from './symptoms.ts';
 import { slipsIn, type WrongWay } from './wrong-work.ts';
 
@@ -43,7 +44,7 @@ export const SPARE_MS = 10_000;
 
 export function passedFixesOf(exercise: Exercise, tally: Tally): PassedFix[] {
   const { task, cluster, start, passed } = exercise;
-  const done = task.solution.some((step) => changesSomething(step, cluster)) && passed(task.solution, 5 * MINUTE_MS);
+  const done = changingSteps(task.solution, cluster).length > 0 && passed(task.solution, 5 * MINUTE_MS);
   if (!done) return [];
   const patienceMs = done.now - cluster.now + SPARE_MS;
   const solved = copyAfter([], done, SPARE_MS);

@@ -21,6 +21,8 @@ export interface RunCalls {
   pass(to: number): null;
   /** Users begin to call, without a story and without counting as an unscripted act. */
   sendUsers(users: UsersSpec): null;
+  /** When a typed command last changed more than its own shell, or may have. */
+  lastTypedWriteAt(nothing: null): number | null;
   /** The whole story that begins at a moment of the run, and ends at `until` at the latest. */
   story(what: { readonly since: number; readonly telling: Telling; readonly until?: number }): WholeStory;
 }

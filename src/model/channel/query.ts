@@ -7,6 +7,7 @@ import type { Cause, Consequences, Trace } from '../protocol/causes.ts';
 import type { ControllerLoop } from '../protocol/controller-loop.ts';
 import type { Diagnosis, DiagnosisOptions, Prognosis } from '../protocol/diagnosis.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../protocol/node-details.ts';
+import type { LineSummary } from '../protocol/ran-line.ts';
 import type { LaptopView, TerminalSize, TerminalView } from '../protocol/terminal.ts';
 import type { Run, RunActs } from '../runs/run.ts';
 import type { FaultKind } from '../state/faults.ts';
@@ -17,6 +18,11 @@ import type { FollowedRequest, RequestLike } from '../views/users.ts';
 import type { CallMessage, CallReply } from './calls.ts';
 
 /** A question to the engine; it costs no virtual time. */
+export interface TerminalAnswer extends TerminalView {
+  /** Of the last command line. */
+  readonly summary?: LineSummary | undefined;
+}
+
 export type Query =
   | { readonly ask: 'why'; readonly target: ObjectRef | number }
   | { readonly ask: 'effects'; readonly target: ObjectRef | number }
@@ -110,7 +116,7 @@ export interface QueryAnswers {
   readonly logs: string;
   readonly call: CallReply | null;
   readonly follow: FollowedRequest | null;
-  readonly terminal: TerminalView;
+  readonly terminal: TerminalAnswer;
   readonly commandHistory: readonly string[];
   readonly laptop: LaptopView;
   readonly laptopFile: string | null;

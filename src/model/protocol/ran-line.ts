@@ -1,3 +1,5 @@
+import type { Access } from './access.ts';
+
 /** A command line that was typed at a terminal, with what the shell has made of it. */
 export interface RanLine {
   readonly text: string;
@@ -6,6 +8,10 @@ export interface RanLine {
   readonly outputFrom: number;
   /** The latest ones, in the order in which they began. Aliases and functions are not among them, only what they ran. */
   readonly commands: readonly RanCommand[];
+  /** What it has read and changed so far, with its scripts and jobs. Older snapshots lack it. */
+  readonly access?: Access;
+  /** How many of its commands in containers have not said what they did there, because they have not ended. */
+  readonly openSessions?: number;
 }
 
 export interface RanCommand {
@@ -21,3 +27,22 @@ export interface RanCommand {
   /** It has only started a script, whose commands follow. */
   readonly isScript?: true;
 }
+
+/** False only if the line is known to have changed nothing. A request that was refused is not a change. */
+export const hasWritten = ({ access, openSessions = 0 }: RanLine): boolean =>
+  access === undefined || access.writes.length > 0 || openSessions > 0;
+
+/** Whether a run would be the same without the line. Even a `GET` makes an app work and log. */
+export const leavesNoTrace = (line: RanLine): boolean => !hasWritten(line) && !line.access?.reads.includes('apps');
+
+/** What the page needs to know of a line to show its output. */
+export interface LineSummary {
+  readonly hasWritten: boolean;
+  /** The lines of standard error of those commands that have not succeeded. */
+  readonly errors: readonly string[];
+}
+
+export const summaryOf = (line: RanLine): LineSummary => ({
+  hasWritten: hasWritten(line),
+  errors: line.commands.flatMap(({ status, errors }) => (status === 0 ? [] : errors.split('\n').filter(Boolean))),
+});

@@ -1,11 +1,11 @@
 /** The condition `ran`, which goes by the shell's own record of the commands that it has run. */
-import { ranLinesIn, type SimulatedCluster } from '../../engine/cluster.ts';
+import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { RanCommand, RanLine } from '../../model/protocol/ran-line.ts';
 import { isClient, isRunOf, partsOf } from '../../model/steps/command-words.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { isDryRunLine, PLAIN_ERROR } from '../../model/steps/printed-lines.ts';
 import { containsAll } from './fields.ts';
-import { type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
+import { ranLinesSince, type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
 
 /** A command that goes on, such as a watch, counts once it has had this long to fail. */
 const STARTED_MS = 1_000;
@@ -13,9 +13,7 @@ const STARTED_MS = 1_000;
 /** How many of the command lines since then meet the condition. */
 export function linesThatRan(cluster: SimulatedCluster, lengths: TerminalLengths, condition: Condition): number {
   return terminalsOf(cluster).flatMap((terminal) => {
-    const lines = ranLinesIn(cluster.kernel, terminal).filter(
-      ({ outputFrom }) => outputFrom > (lengths[terminal] ?? 0),
-    );
+    const lines = ranLinesSince(cluster, terminal, lengths[terminal]);
     return lines.filter((line, i) => {
       const next = lines[i + 1];
       if (condition.latest && next !== undefined) return false;

@@ -1,5 +1,7 @@
-/** What was typed at the terminals, and what they have printed, as it is read from their screens. */
-import type { SimulatedCluster } from '../../engine/cluster.ts';
+/** What was typed at the terminals, and what they have printed, as it is read from their screens and the shell's record. */
+
+import { ranLinesIn, type SimulatedCluster } from '../../engine/cluster.ts';
+import { hasWritten, type RanLine } from '../../model/protocol/ran-line.ts';
 import { isDryRunLine } from '../../model/steps/printed-lines.ts';
 
 /** How many characters each terminal had shown. */
@@ -23,6 +25,17 @@ export const terminalsOf = (cluster: SimulatedCluster): string[] =>
 
 export const terminalLengths = (cluster: SimulatedCluster): TerminalLengths =>
   Object.fromEntries(terminalsOf(cluster).map((id) => [id, cluster.terminal(id, Number.MAX_SAFE_INTEGER).from]));
+
+/** The lines that a terminal has run since it had shown so many characters. */
+export const ranLinesSince = (cluster: SimulatedCluster, terminal: string, length = 0): RanLine[] =>
+  ranLinesIn(cluster.kernel, terminal).filter(({ outputFrom }) => outputFrom > length);
+
+/** The command lines since then that have changed something. */
+export const changingLinesSince = (cluster: SimulatedCluster, lengths: TerminalLengths): string[] =>
+  terminalsOf(cluster)
+    .flatMap((terminal) => ranLinesSince(cluster, terminal, lengths[terminal]))
+    .filter(hasWritten)
+    .map(({ text }) => text);
 
 /** A condition is tested many times while a terminal stays the same. */
 let lastRead: { readonly shown: string; readonly key: string; readonly commands: readonly TypedCommand[] } | undefined;

@@ -1,8 +1,9 @@
 import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
+import { type LineSummary, summaryOf } from '../../model/protocol/ran-line.ts';
 import { type Condition, type Conditions, MEASURES, type Measure } from '../../model/steps/conditions.ts';
-import type { PrintedLine } from '../../model/steps/printed-lines.ts';
+import { commandLine, outputLine, type PrintedLine } from '../../model/steps/printed-lines.ts';
 import { countsAsTyped } from '../../released/lessons/old-rules/typed-line.ts';
 import {
   appsOf,
@@ -25,6 +26,7 @@ import {
   commandsSince,
   outputSince,
   printsText,
+  ranLinesSince,
   type TerminalLengths,
   terminalLengths,
   withoutEscapes,
@@ -126,11 +128,21 @@ export class Watch {
   get printed(): PrintedLine[] {
     const typed = this.commands.flatMap((command) => command.trim().split('\n'));
     const lines = withoutEscapes(this.cluster.terminal(TERMINAL, this.oldText[TERMINAL]).text).split('\n');
-    return lines.flatMap((line): PrintedLine[] => {
+    const ran = ranLinesSince(this.cluster, TERMINAL, this.oldText[TERMINAL]);
+    const printed: PrintedLine[] = [];
+    let summary: LineSummary | undefined;
+    for (const line of lines) {
       const command = typed[0] !== undefined && line.endsWith(typed[0]) ? typed.shift() : undefined;
       const text = line.slice(0, line.length - (command?.length ?? 0)).replace(/[$>] $/, '');
-      return [...(text.trim() === '' ? [] : [{ text }]), ...(command ? [{ text: command, isCommand: true }] : [])];
-    });
+      if (text.trim() !== '') printed.push(outputLine(text, summary));
+      if (!command) continue;
+      // The further lines of a long command, and what is typed into a program, belong to the command before.
+      const index = ran.findIndex((one) => command.startsWith(one.text.split('\n')[0] ?? ''));
+      const begun = ran.splice(0, index + 1).at(-1);
+      if (begun) summary = summaryOf(begun);
+      printed.push(commandLine(command, summary));
+    }
+    return printed;
   }
 
   private get uidsAtStart(): ReadonlySet<unknown> {

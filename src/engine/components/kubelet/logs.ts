@@ -140,7 +140,10 @@ export function callerAnswered(k: Kubelet, body: ReadLogsResponse | ExecSyncResp
   if (body.error !== undefined) reply(k, caller, 500, body.error);
   else if (body.type === 'portForwardResponse') reply(k, caller, 200, { page: body.page });
   else if (body.type === 'readLogsResponse') reply(k, caller, 200, body.text);
-  else reply(k, caller, 200, { stdout: body.stdout, stderr: body.stderr, exitCode: body.exitCode });
+  else {
+    const { stdout, stderr, exitCode, forDisplay } = body;
+    reply(k, caller, 200, { stdout, stderr, exitCode, ...(forDisplay && { forDisplay }) });
+  }
 }
 
 function reply(k: Kubelet, { from, requestId }: Caller, status: number, body: unknown): void {

@@ -1,9 +1,10 @@
+import { type Access, joinAccess, writing } from '../../../model/protocol/access.ts';
 import { type StreamInput, sendData } from '../../api/client/kubelet-api.ts';
 import { type Body, cancel, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import type { ExecSync } from '../../os/cri/messages.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { interruptShell, isInteractive, isInteractiveShell, startInteractive } from '../../os/shell/interactive.ts';
-import { isQuestion } from '../../os/shell/network.ts';
+import { accessOfQuestion, isQuestion } from '../../os/shell/network.ts';
 import type { ShellResult } from '../../os/shell/run.ts';
 import { DEFAULT_PATH, type ShellState, type ShellWait, startShell } from '../../os/shell/state.ts';
 import { APART, absolute, ERROR_MARK } from '../../os/shell/streams.ts';
@@ -141,10 +142,12 @@ function runExec(
     isTyped: exec.isTyped === true,
     signals,
   };
+  const filesBefore = state.files.changes;
   const result = runScript(context, key, exec.shell, env, answer);
   const { wait, effects } = result;
+  const hasChanged = state.files.changes !== filesBefore || signals.length > 0;
   const next = exec.session
-    ? tell(exec, result, effects)
+    ? { ...tell(exec, result, effects), forDisplay: joinAccess(exec.forDisplay, accessOf(result, hasChanged)) }
     : { ...exec, shell: result.state, wait, lines: lastOf(exec.lines.concat(result.lines)) };
   if (wait.for === 'exit') {
     state.execs.delete(key);
@@ -164,6 +167,18 @@ function runExec(
   if (wait.for === 'exit' && wait.isOutOfMemory && main)
     effects.push(...finish(state, main, wait.code, env, 'OOMKilled'));
   return [...effects, ...signals.flatMap((signal) => deliver(state, signal, env.now))];
+}
+
+/** What a command has done since it last waited. A job that it leaves behind may do anything later. */
+function accessOf({ state, wait }: ShellResult, hasChanged: boolean): Access {
+  const own = hasChanged || state.jobs.length > 0 ? writing('containers') : undefined;
+  return joinAccess(own, isQuestion(wait) ? accessOfQuestion(wait) : undefined);
+}
+
+/** Adds what a tool of the machine has changed for a command. */
+export function noteToolAccess(state: ContainerdState, key: string, access: Access): void {
+  const exec = state.execs.get(key);
+  if (exec?.session) state.execs.set(key, { ...exec, forDisplay: joinAccess(exec.forDisplay, access) });
 }
 
 const lastOf = (lines: readonly string[]): readonly string[] =>
@@ -211,9 +226,9 @@ function interrupt(state: ContainerdState, key: string, exec: Exec, session: Ses
   return [stopped, ...dropQuestions(state, key), ...resumeExec(state, key, env)];
 }
 
-function reply({ from, requestId }: Exec, more: object): Effect {
+function reply({ from, requestId, forDisplay }: Exec, more: object): Effect {
   const body = { type: 'execSyncResponse', reply: true, requestId, exitCode: 0, stdout: '', stderr: '', ...more };
-  return send(from, body as Body, { delayMs: EXEC_MS });
+  return send(from, { ...body, ...(forDisplay && { forDisplay }) } as Body, { delayMs: EXEC_MS });
 }
 
 function text(lines: readonly string[], wait?: ShellWait): string {

@@ -1,3 +1,4 @@
+import type { Access } from '../../../model/protocol/access.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiResponse, WatchClosed, WatchEvents } from '../../api/client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
@@ -117,6 +118,8 @@ export interface Exec {
   readonly isTyped?: true;
   /** Somebody watches what it says, and may type. */
   readonly session?: Session;
+  /** What the command of a session has read and written so far. */
+  readonly forDisplay?: Access;
 }
 
 export interface Session {

@@ -29,7 +29,7 @@ import {
 } from './containers.ts';
 import { reloadLater } from './corefile-reload.ts';
 import { flushDisks, takeDiskMessage } from './disks.ts';
-import { execSync, execTimeout, resumeExec } from './exec.ts';
+import { execSync, execTimeout, noteToolAccess, resumeExec } from './exec.ts';
 import { takeHeldMemory } from './held-memory.ts';
 import { parseImageReference } from './image-reference.ts';
 import { answerKubelet } from './kubelet-requests.ts';
@@ -114,8 +114,11 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return listPodStats(state, body, message);
     case 'execSync':
       return execSync(state, body, message, env);
-    case 'machineResponse':
-      return network(state, machineAnswered(body), env);
+    case 'machineResponse': {
+      const done = machineAnswered(body);
+      if (body.forDisplay && done.answered) noteToolAccess(state, done.answered.asker.key, body.forDisplay);
+      return network(state, done, env);
+    }
     case 'portForward':
       return part('port-forward').portForward(state, body, message.from, env);
     case 'updateContainerResources':

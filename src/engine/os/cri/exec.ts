@@ -1,5 +1,6 @@
 /** The calls of CRI that reach into a running container: commands, probes, ports and logs. */
 
+import type { Access } from '../../../model/protocol/access.ts';
 import type { PortRequest, StreamInput } from '../../api/client/kubelet-api.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 import type { Url } from '../shell/network.ts';
@@ -48,6 +49,8 @@ export interface ExecSyncResponse extends CriResponse, Steady {
   readonly stderr: string;
   /** It did not end in time and was killed. */
   readonly timedOut?: boolean;
+  /** What the command of a session has read and written. */
+  readonly forDisplay?: Access;
 }
 
 /**

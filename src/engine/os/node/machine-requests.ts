@@ -1,3 +1,4 @@
+import type { Access } from '../../../model/protocol/access.ts';
 import type { Address, BaseBody } from '../../kernel/types.ts';
 import type { Question, ReplyTo } from '../shell/network.ts';
 
@@ -48,6 +49,8 @@ export interface MachineResponse extends BaseBody {
   readonly reply: true;
   readonly requestId: number;
   readonly result: unknown;
+  /** What a tool has changed. */
+  readonly forDisplay?: Access | undefined;
   readonly caller?: Address;
 }
 

@@ -1,4 +1,5 @@
 /** What programs ask of the network, and what they are told. Each world has its own way to the network. */
+import { type Access, reading, writing } from '../../../model/protocol/access.ts';
 import type { BenchmarkPlan } from './benchmark-plan.ts';
 
 export interface Url {
@@ -163,6 +164,15 @@ export type ReplyTo<Q extends Question> = { lookup: LookupReply; http: HttpReply
 
 export const isQuestion = (wait: { readonly for: string }): wait is Question =>
   wait.for === 'lookup' || wait.for === 'http' || wait.for === 'ping';
+
+export const accessOfQuestion = (question: Question): Access =>
+  question.for === 'http' ? accessOfRequest(question.request) : reading('apps');
+
+/** The load of a benchmark counts as a change, and so does whatever is said in a protocol other than HTTP. */
+export function accessOfRequest({ method, benchmark }: HttpRequest): Access {
+  const isSafe = ['GET', 'HEAD', CONNECT_ONLY].includes(method) && benchmark === undefined;
+  return isSafe ? reading('apps') : writing('apps');
+}
 
 const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',

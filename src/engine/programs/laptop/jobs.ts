@@ -1,3 +1,4 @@
+import { writing } from '../../../model/protocol/access.ts';
 import { part } from '../../kernel/parts.ts';
 import { cancel, timer } from '../../kernel/types.ts';
 import type { Administration } from '../../os/node/administration.ts';
@@ -6,6 +7,7 @@ import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
 import { waitsForJobs } from '../../os/shell/state.ts';
 import type { Io, JobStatus } from '../../os/shell/world.ts';
 import type { Run, TerminalWorld } from './program.ts';
+import { lineOfShell, noteAccess } from './ran-lines.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 import { type LaptopStep, SHELL_TIMER } from './step.ts';
@@ -38,7 +40,8 @@ export function stopShell(step: LaptopStep, id: string): void {
 }
 
 /** `&`: a copy of the shell goes on beside it. */
-export function addJob({ laptop, effects }: LaptopStep, parent: string, state: Shell['state']): string {
+export function addJob(step: LaptopStep, parent: string, state: Shell['state']): string {
+  const { laptop, effects } = step;
   if (laptop.shells.size >= MOST_SHELLS) throw new Failure('fork: Resource temporarily unavailable');
   const shell = laptop.shells.get(parent) as Shell;
   const { terminal, host } = shell;
@@ -47,7 +50,9 @@ export function addJob({ laptop, effects }: LaptopStep, parent: string, state: S
   const source = state.frames[0]?.source ?? '';
   const line = source.slice(0, source.lastIndexOf('&')).trim();
   laptop.shells.set(parent, { ...shell, jobs: [...shell.jobs, { number, pid, line }] });
-  laptop.shells.set(pid, { state, terminal, parent, said: '', jobs: [], ...(host && { host }) });
+  const forDisplay = lineOfShell(laptop, parent);
+  laptop.shells.set(pid, { state, terminal, parent, said: '', jobs: [], forDisplay, ...(host && { host }) });
+  noteAccess(step, parent, writing('shell'));
   if (parent === terminal) show(laptop, terminal, `[${number}] ${pid}\n`);
   effects.push(timer(SHELL_TIMER + pid, 1));
   return pid;
@@ -90,6 +95,7 @@ const runningIn = ({ laptop }: LaptopStep, id: string): readonly Job[] =>
 const isCalled = ({ number, pid }: Job, name: string): boolean => [`%${number}`, '%', '%%', pid].includes(name);
 
 function terminate(step: LaptopStep, id: string, { pid }: Job, signal = 'TERM'): void {
+  noteAccess(step, id, writing('shell'));
   stopShell(step, pid);
   endJob(step, id, pid, ENDINGS[signal] ?? 'Terminated');
 }

@@ -1,6 +1,7 @@
 import { startInteractive } from '../../os/shell/interactive.ts';
 import { startShell } from '../../os/shell/state.ts';
 import { HOME } from './files.ts';
+import { lineOfShell } from './ran-lines.ts';
 import type { Laptop, Process, Shell } from './state.ts';
 import type { LaptopStep } from './step.ts';
 
@@ -32,13 +33,15 @@ export function inherit({ shells, terminals }: Laptop, terminal: string, from: s
 /** Starts a shell that runs one command line for a process: beside it, or on a node. */
 export function runFor(step: LaptopStep, owner: string, source: string, on: string | undefined): void {
   const { shells, processes } = step.laptop;
-  const { terminal, state: outer, host: here } = shells.get((processes.get(owner) as Process).shell) as Shell;
+  const caller = (processes.get(owner) as Process).shell;
+  const { terminal, state: outer, host: here } = shells.get(caller) as Shell;
   const exported = Object.fromEntries(Object.entries(outer.vars).filter(([name]) => outer.exported.includes(name)));
   const there = on === undefined ? undefined : account(on);
   const state = { ...startShell(['bash', '-c', source], there ?? exported), cwd: there?.HOME ?? outer.cwd };
   const host = on ?? here;
   const shell = `${owner}/shell`;
-  shells.set(shell, { state, terminal, owner, said: '', jobs: [], ...(host && { host }) });
+  const forDisplay = lineOfShell(step.laptop, caller);
+  shells.set(shell, { state, terminal, owner, said: '', jobs: [], forDisplay, ...(host && { host }) });
   step.tasks.push({ shell });
 }
 

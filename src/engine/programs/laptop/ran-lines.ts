@@ -1,7 +1,11 @@
-/** Records which commands each typed line has run. Nothing in the cluster depends on it. */
+/** Records which commands each typed line has run, and what they have read and written. Nothing in the cluster depends on it. */
+
+import { type Access, joinAccess, NO_ACCESS } from '../../../model/protocol/access.ts';
 import type { RanCommand, RanLine } from '../../../model/protocol/ran-line.ts';
+import { deepEqual } from '../../api/share.ts';
 import type { CommandEvent } from '../../os/shell/world.ts';
 import type { Laptop } from './state.ts';
+import type { LaptopStep } from './step.ts';
 
 const LINES_KEPT = 200;
 const COMMANDS_KEPT = 100;
@@ -18,8 +22,39 @@ function keep(laptop: Laptop, terminal: string, lines: readonly RanLine[]): void
 /** Call it when the terminal has just shown the whole command line. */
 export function noteLine(laptop: Laptop, terminal: string, text: string, shownLength: number): void {
   const outputFrom = laptop.terminals.get(terminal)?.length ?? 0;
-  const line = { text: text.slice(0, CHARACTERS_KEPT), typedFrom: outputFrom - shownLength, outputFrom, commands: [] };
+  const line: RanLine = {
+    text: text.slice(0, CHARACTERS_KEPT),
+    typedFrom: outputFrom - shownLength,
+    outputFrom,
+    commands: [],
+    access: NO_ACCESS,
+  };
   keep(laptop, terminal, [...ranLinesOf(laptop, terminal), line].slice(-LINES_KEPT));
+}
+
+/** The `outputFrom` of the line for which a shell works. */
+export function lineOfShell(laptop: Laptop, id: string): number | undefined {
+  const shell = laptop.shells.get(id);
+  return shell?.forDisplay ?? ranLinesOf(laptop, shell?.terminal ?? id).at(-1)?.outputFrom;
+}
+
+/** Adds to what the line of a shell has read and written. `sessions` is 1 when one opens, and -1 when it has ended. */
+export function noteAccess({ laptop, env }: LaptopStep, shell: string, access: Access, sessions = 0): void {
+  if (sessions > 0 || access.writes.some((place) => place !== 'shell'))
+    laptop.forDisplay = { ...laptop.forDisplay, wroteAt: env.now };
+  const terminal = laptop.shells.get(shell)?.terminal ?? shell;
+  const lines = ranLinesOf(laptop, terminal);
+  const start = lineOfShell(laptop, shell);
+  const index = lines.findLastIndex(({ outputFrom }) => outputFrom === start);
+  const line = lines[index];
+  if (line?.access === undefined) return;
+  const joined = joinAccess(line.access, access);
+  if (sessions === 0 && deepEqual(joined, line.access)) return;
+  keep(
+    laptop,
+    terminal,
+    lines.with(index, { ...line, access: joined, openSessions: (line.openSessions ?? 0) + sessions }),
+  );
 }
 
 /** A command belongs to the line during which it began, even if it is a job that outlasts that line. */

@@ -1,3 +1,4 @@
+import { writing } from '../../../model/protocol/access.ts';
 import { timer } from '../../kernel/types.ts';
 import { reportChanges } from '../../os/node/administration.ts';
 import { nodeDiskAt } from '../../os/node/node-files.ts';
@@ -9,13 +10,14 @@ import { runShell } from '../../os/shell/run.ts';
 import { deadlineOf } from '../../os/shell/slice.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer, CommandEvent } from '../../os/shell/world.ts';
+import { noteSettings, notingFiles } from './access.ts';
 import { noteApplied, noteEnd, withNotes } from './ended.ts';
 import { filesAt, USER } from './files.ts';
 import { addJob, endJob, JOB_COMMANDS, nodeKiller, reportJobs, statusesOf, stop, stopShell } from './jobs.ts';
 import { installedKubectl } from './kubectl-version.ts';
 import { promptOf } from './logins.ts';
 import type { LaptopCall, TerminalWorld } from './program.ts';
-import { noteCommands, noteLine } from './ran-lines.ts';
+import { noteAccess, noteCommands, noteLine } from './ran-lines.ts';
 import { show, waitFor } from './screen.ts';
 import type { Shell, Terminal } from './state.ts';
 import { HOLD_MS, type LaptopStep, PROCESS_TIMER, SHELL_TIMER } from './step.ts';
@@ -33,11 +35,9 @@ export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void 
   const shell = laptop.shells.get(id);
   if (shell === undefined) return;
   const events: CommandEvent[] = [];
-  const { state, wait, lines } = runShell(
-    answer?.for === 'line' ? sized(step, shell) : shell.state,
-    worldOf(step, id, events),
-    answer,
-  );
+  const resumed = answer?.for === 'line' ? sized(step, shell) : shell.state;
+  const { state, wait, lines } = notingFiles(step, id, () => runShell(resumed, worldOf(step, id, events), answer));
+  if (id === shell.terminal) noteSettings(step, id, resumed, state);
   noteCommands(laptop, shell.terminal, id, env.now, events);
   if (shell.host !== undefined) effects.push(...reportChanges(nodeDiskAt(env, shell.host)?.files, shell.host));
   const text = lines.map((line) => `${line}\n`).join('') + state.partial;
@@ -174,6 +174,7 @@ function end(step: LaptopStep, id: string, code: number): void {
     tasks.push({ process: shell.owner, reply: { out: shell.said, code } });
     return;
   }
+  noteAccess(step, id, writing('shell'));
   show(laptop, id, 'exit\n');
   if (shell.outer?.process !== undefined) {
     laptop.shells.set(id, shell.outer);

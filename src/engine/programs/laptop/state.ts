@@ -28,6 +28,8 @@ export interface Laptop {
     readonly failures?: readonly FailedCommand[];
     /** The last command lines of each terminal. */
     readonly lines?: Readonly<Record<string, readonly RanLine[]>>;
+    /** When a command last changed more than its own shell, or may have. */
+    readonly wroteAt?: number;
   };
 }
 
@@ -35,6 +37,8 @@ interface Stream {
   readonly process: string;
   /** The API server or load balancer at its other end. A request to a machine has none. */
   readonly server?: Address;
+  /** It is a session with a command in a container. */
+  readonly forDisplay?: 'session';
 }
 
 export interface FailedCommand {
@@ -91,6 +95,8 @@ export interface Shell {
   readonly host?: string;
   /** The shell that had the terminal before `ssh`, and gets it back. */
   readonly outer?: Shell;
+  /** The `outputFrom` of the line that has started it, unless it is the terminal's own shell. */
+  readonly forDisplay?: number | undefined;
 }
 
 export interface Job {

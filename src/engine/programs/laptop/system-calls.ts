@@ -5,6 +5,7 @@ import { cancel, send, timer } from '../../kernel/types.ts';
 import type { MachineRequest } from '../../os/node/machine-requests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { install } from '../../os/shell/file-system.ts';
+import { noteCall, notingFiles, opensCommand } from './access.ts';
 import { filesAt } from './files.ts';
 import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
@@ -29,9 +30,11 @@ export interface Reply {
 
 /** Does what a process asks for. It goes on at once, or when the answer has come. */
 export function makeCall(step: LaptopStep, id: string): void {
+  const process = step.laptop.processes.get(id) as Process;
+  noteCall(step, process);
   let known: Reply | undefined;
   try {
-    known = answer(step, id);
+    known = notingFiles(step, process.shell, () => answer(step, id));
   } catch (error) {
     // The files of a node that has lost its power.
     if (!(error instanceof Failure)) throw error;
@@ -57,7 +60,11 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
       const requestId = newRequestId(client, env);
       const { user = client.user, serverName, ...proof } = ask.as ?? {};
       const server = namedServer(step, process.host, serverName ?? proof.credentials?.host) ?? client.server;
-      laptop.streams.set(String(requestId), { process: id, server });
+      laptop.streams.set(String(requestId), {
+        process: id,
+        server,
+        ...(opensCommand(ask) && { forDisplay: 'session' }),
+      });
       const what = { ...ask.call, ...proof };
       const request = requestOf(client, requestId, user, what);
       effects.push(send(server, request));

@@ -5,6 +5,7 @@ import type { Answer, ApiResponse, WatchEvents } from '../../api/client/messages
 import { type Address, type Body, cancel, type Message } from '../../kernel/types.ts';
 import type { MachineResponse } from '../../os/node/machine-requests.ts';
 import { interruptShell } from '../../os/shell/interactive.ts';
+import { noteAnswer, noteEndOfStream } from './access.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
 import { stop } from './jobs.ts';
 import { inherit, logIn } from './logins.ts';
@@ -92,7 +93,11 @@ function interrupt(step: LaptopStep, id: string): void {
 export function takeAnswer(step: LaptopStep, { process }: ProcessTag, reply: Answer): void {
   const { items, rows } = Object(reply.body);
   addWork('served', (items ?? rows)?.length ?? 1);
-  if (step.laptop.processes.get(process)?.ask?.ask === 'request') step.tasks.push({ process, reply });
+  const asker = step.laptop.processes.get(process);
+  if (asker?.ask?.ask === 'request') {
+    noteAnswer(step, asker, reply);
+    step.tasks.push({ process, reply });
+  }
   work(step);
 }
 
@@ -113,7 +118,10 @@ export function hear(step: LaptopStep, { id, body, periodic }: Message): boolean
   const owner = laptop.streams.get(stream)?.process;
   if (owner === undefined) return false;
   const event = eventOf(body, Number(stream), id, periodic);
-  if (event.type === 'end' || event.type === 'done') laptop.streams.delete(stream);
+  if (event.type === 'end' || event.type === 'done') {
+    noteEndOfStream(step, stream, body);
+    laptop.streams.delete(stream);
+  }
   notify(step, owner, event);
   work(step);
   return true;

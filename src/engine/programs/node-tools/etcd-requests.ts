@@ -1,4 +1,5 @@
 /** The commands of etcdctl that change something. They go to a member as messages, and end when it has answered. */
+import { writing } from '../../../model/protocol/access.ts';
 import { durationMs } from '../../api/go-duration.ts';
 import type { EtcdRequest, MemberRequest } from '../../components/etcd/messages.ts';
 import type { Raft } from '../../components/etcd/raft/state.ts';
@@ -54,7 +55,9 @@ export function endEtcdCommand(site: Site, { from, to, body }: Message): void {
   const isAnswer = body.type === 'etcdError' || body.type.endsWith('Response');
   const error = isAnswer ? 'error' in body && body.error : 'context deadline exceeded';
   const out = error ? '' : (success ?? added(site, asked, kernel.state<EtcdState>(from)?.raft));
-  respondTo(kernel, command, { out: out && `${out}\n`, err: error ? `Error: ${error}\n` : '', code: error ? 1 : 0 });
+  const result = { out: out && `${out}\n`, err: error ? `Error: ${error}\n` : '', code: error ? 1 : 0 };
+  const isRefused = isAnswer && error;
+  respondTo(kernel, command, result, isRefused ? undefined : writing('etcd'));
 }
 
 function added(site: Site, asked: Asked, raft: Raft | null | undefined): string {

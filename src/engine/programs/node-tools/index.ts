@@ -1,3 +1,4 @@
+import { type Access, writing } from '../../../model/protocol/access.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { part } from '../../kernel/parts.ts';
@@ -88,13 +89,30 @@ export function answerMachineRequest(
   const answer = answerersOf(query.kind)[query.kind] as
     | ((query: MachineQuery, arrival: Arrival) => unknown)
     | undefined;
+  const changesOf = (): number => (query.kind === 'tool' ? changesOn(site, hostOf(message.to), laptop) : 0);
+  const before = changesOf();
   const result = answer?.(query, { site, message, laptop, faults, send });
-  if (result !== undefined) respondTo(site.kernel, message, result);
+  const access = changesOf() === before ? undefined : writing('machines');
+  if (result !== undefined) respondTo(site.kernel, message, result, access);
 }
 
-export function respondTo(kernel: Kernel, { from, to, body }: Message<MachineRequest>, result: unknown): void {
+/** Grows when a tool changes its machine, which it does by writing a file or by sending a message to a process. */
+function changesOn({ kernel }: Site, host: string, laptop: Laptop): number {
+  const disk = networkOf(kernel, host).runtime?.files ?? laptop.files;
+  return disk.changes + kernel.nextMessageId;
+}
+
+export function respondTo(kernel: Kernel, request: Message<MachineRequest>, result: unknown, access?: Access): void {
+  const { from, to, body } = request;
   const { requestId, caller } = body;
-  const done: MachineResponse = { type: 'machineResponse', reply: true, requestId, result, ...(caller && { caller }) };
+  const done: MachineResponse = {
+    type: 'machineResponse',
+    reply: true,
+    requestId,
+    result,
+    ...(caller && { caller }),
+    ...(access && { forDisplay: access }),
+  };
   const sender = body.host ? from : to;
   kernel.post(sender, from, done, kernel.arrival(sender, from, kernel.now), kernel.current, false);
 }

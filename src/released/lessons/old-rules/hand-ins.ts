@@ -5,7 +5,7 @@
  * 1. dbdfc09f marks as 3 does, but compares images as text, ignores `are` for `objects`, counts `writes` from its first
  *    look, and hands out a file whose name is part of another word. The calls of scripts count for a goal.
  * 2. 17140cd0 marks as 3 does, but `ran` and `output` are always strict. The calls of scripts count for a goal.
- * 3. c8ab79a5 decides `ran` from the text of the typed line.
+ * 3. c8ab79a5 decides from the text of a typed line what it has run, and whether it has changed something.
  */
 
 import type { HandIn } from '../../../lessons/format/homework.ts';
@@ -49,10 +49,23 @@ function needsThirdRelease({ cluster = {}, stops }: Lesson): boolean {
 
 export function underRules(lesson: Lesson, rules: number): Lesson {
   if (rules >= MARKING_RULES) return lesson;
-  const stops = withConditions(lesson.stops, (condition) => conditionUnder(condition, rules)).map((stop) =>
+  const stops = withConditions(lesson.stops.map(withGuessedChanges), (condition) =>
+    conditionUnder(condition, rules),
+  ).map((stop) =>
     rules < 3 && stop.goal && !stop.goal.until ? { ...stop, goal: { ...stop.goal, legacy: true } } : stop,
   );
   return { ...lesson, stops: rules === 1 ? withLeakedFiles(stops, lesson) : stops };
+}
+
+function withGuessedChanges(stop: Stop): Stop {
+  const { tasks, goal, exam } = stop;
+  const guessing = <Exercise extends Marked>(one: Exercise): Exercise => ({ ...one, guessesChanges: true });
+  return {
+    ...stop,
+    ...(tasks && { tasks: tasks.map(guessing) }),
+    ...(goal && { goal: guessing(goal) }),
+    ...(exam && { exam: { ...exam, tasks: exam.tasks.map(guessing) } }),
+  };
 }
 
 function conditionUnder(condition: Condition, rules: number): Condition {

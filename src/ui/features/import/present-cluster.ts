@@ -3,6 +3,7 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { speedFor } from '../../../model/runs/sizes.ts';
+import { call } from '../../session/calls.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { guideOf } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
@@ -20,28 +21,36 @@ export async function presentCluster(session: Session, name: string): Promise<Pr
   if (!run) return undefined;
   if (run.options.copy !== undefined) return { options: { version: run.options.version }, holds: 'work' };
   const acts = run.inputs.map(({ input }) => input);
+  const wroteAt = (await call(session, 'run', 'lastTypedWriteAt', null)) ?? Number.NEGATIVE_INFINITY;
   const last = lastImport(session).alone;
   const isOnlyImport =
     last !== undefined &&
     last.name !== name &&
     last.acts.every((one, i) => one === JSON.stringify(acts[i])) &&
-    acts.slice(last.acts.length).every(addsNothing);
+    run.inputs.slice(last.acts.length).every((one) => addsNothing(one, wroteAt));
   if (isOnlyImport) return { options: last.options, holds: 'import' };
-  return { options: run.options, holds: acts.length === 0 ? 'nothing' : isOnlyDemo(acts) ? 'demo' : 'work' };
+  if (acts.length === 0) return { options: run.options, holds: 'nothing' };
+  return { options: run.options, holds: isOnlyDemo(run.inputs, wroteAt) ? 'demo' : 'work' };
+}
+
+interface TimedAct {
+  readonly at: number;
+  readonly input: Act;
 }
 
 /** These only play with what is there. */
 const PLAYING = /^(ask|stopAsking|inject|heal|scale|delete|evict|cordon|drain)$/;
-const LOOKING = /^\s*((k|kubectl) (get|describe|logs|top|explain)\b[^\n>|;&]*)?\s*$/;
 
-const addsNothing = (one: Act): boolean => (one.act === 'type' ? LOOKING.test(one.text) : PLAYING.test(one.act));
+/** `wroteAt` is when a typed command last changed something. */
+const addsNothing = ({ at, input }: TimedAct, wroteAt: number): boolean =>
+  input.act === 'type' ? wroteAt < at : PLAYING.test(input.act);
 
 /** Whether the first act has deployed Orrery's own shop, and the reader has added nothing. */
-export const isOnlyDemo = ([first, ...later]: readonly Act[]): boolean =>
-  first?.act === 'apply' &&
-  first.title === undefined &&
-  /\bimage"?: *"?orrery\/shop:/.test(first.text) &&
-  later.every(addsNothing);
+export function isOnlyDemo([first, ...later]: readonly TimedAct[], wroteAt: number): boolean {
+  const act = first?.input;
+  const isShop = act?.act === 'apply' && act.title === undefined && /\bimage"?: *"?orrery\/shop:/.test(act.text);
+  return isShop && later.every((one) => addsNothing(one, wroteAt));
+}
 
 export async function replaceCluster(session: Session, options: ClusterOptions): Promise<void> {
   createCluster(session, options, { playing: true, speed: speedFor(options, session.playback.getState().speed) });

@@ -1,4 +1,5 @@
-import type { TerminalSize, TerminalView } from '../../../model/cluster.ts';
+import type { TerminalAnswer } from '../../../model/channel/query.ts';
+import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
@@ -15,7 +16,7 @@ interface Terminals {
   readonly ids: readonly string[];
   readonly current: string;
   /** The current one, with all that is kept of what it has shown. */
-  readonly shown: TerminalView | undefined;
+  readonly shown: TerminalAnswer | undefined;
   /** Counts the times that it was replaced as a whole: by another terminal, or another moment. */
   readonly edition: number;
   /** The reader has typed since time last jumped: what runs is no replay. */
@@ -134,7 +135,7 @@ async function readOn(session: Session): Promise<void> {
   reader.isAsking = false;
 }
 
-function take(session: Session, answer: TerminalView, known: TerminalView | undefined): void {
+function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | undefined): void {
   const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
   const reader = readerOf(session);
   const output = reader.unshown?.place === reader.shownPlace ? reader.unshown.text : '';

@@ -14,8 +14,6 @@ type Action = ActionsOfRun['actions'][number];
 const TOGETHER_MS = 500;
 /** Of a longer pause between two actions, a figure keeps this much. */
 const LONGEST_PAUSE_S = 60;
-const ONLY_LOOKS =
-  /^(timeout \d+ )?(ls|cat [^<>]*$|(kubectl|k) (get|describe|explain|logs|events|top|version|api-\w+)\b[^|>]*$)/;
 /** They belong to the page, and not to the picture. */
 const OF_PAGE = /^(command|preparing|tried\/.*)$/;
 
@@ -25,14 +23,14 @@ const identityOf = ({ kind, metadata }: Partial<KubernetesObject>): string =>
 const yamlOf = (value: unknown, flowLevel: number): string =>
   dump(JSON.parse(JSON.stringify(value)), { lineWidth: -1, flowLevel });
 
-/** Without the add-ons, which a figure installs by name. */
-function ownOf(actions: readonly Action[]): { own: Action[]; install: string[] } {
+/** Without the add-ons, which a figure installs by name, and the commands that only look, unless the picture shows one. */
+function ownOf(actions: readonly Action[], shownCommand?: string): { own: Action[]; install: string[] } {
   const usual = ADD_ONS.filter((name) => name !== 'ingress-nginx-on-worker');
   const addOns = new Map(usual.flatMap((name) => objectsIn(manifestOf(name)).map((one) => [identityOf(one), name])));
   const install = new Set<string>();
   const own = actions.flatMap((action): Action[] => {
     const { step } = action;
-    if (typeof step === 'string') return ONLY_LOOKS.test(step) ? [] : [action];
+    if (typeof step === 'string') return action.leavesNoTrace && step !== shownCommand ? [] : [action];
     if ('act' in step) return [{ ...action, step: commandOf(step.act) ?? step }];
     if (!('apply' in step)) return [action];
     const all = objectsIn(step.apply);
@@ -85,7 +83,7 @@ function withoutGeneratedNames(text: string, pods: ActionsOfRun['pods']): [strin
 
 /** What the reader has done last in the picture is what the figure runs, and all before that prepares it. */
 export function figureText(run: ActionsOfRun, view: string, choices: Readonly<Record<string, string>>): string {
-  const { own, install } = ownOf(run.actions);
+  const { own, install } = ownOf(run.actions, choices.command);
   const lastAt = choices.command === undefined ? Number.POSITIVE_INFINITY : (own.at(-1)?.at ?? 0) - TOGETHER_MS;
   const before = own.filter(({ at, hasFailed }) => at < lastAt && !hasFailed);
   const flows = new Map<string | undefined, UsersSpec>();

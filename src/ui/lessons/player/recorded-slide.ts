@@ -9,7 +9,6 @@ import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/index.ts';
-import { ONLY_LOOKS, REFUSAL } from './command-kinds.ts';
 
 type Steps = DraftedStop['steps'];
 
@@ -39,10 +38,9 @@ export function slideOf(
   stop: DraftedStop,
   earlier: readonly DraftedStop[],
 ): Partial<Pick<Stop, 'name' | 'view' | 'intro' | 'say' | 'mark'>> {
-  const { command, output, subjects, stopped = [] } = stop;
-  const isLook = command !== undefined && ONLY_LOOKS.test(command) && !/;|&&|xargs/.test(command);
-  const isRefused = REFUSAL.test(output[0] ?? '');
-  const steps = isLook || isRefused ? [] : ownSteps(stop.steps, earlier).filter(({ fact }) => !isUndone(fact, stopped));
+  const { command, output, subjects, stopped = [], changesNothing, isRefused } = stop;
+  const steps =
+    changesNothing || isRefused ? [] : ownSteps(stop.steps, earlier).filter(({ fact }) => !isUndone(fact, stopped));
   const [first, ...later] = steps;
   if (first === undefined)
     return { name: command && titleOfCommand(command), say: isRefused ? TEXT.refused : statusesIn(output) };

@@ -45,9 +45,19 @@ it('a command gets only its own output', () => {
 });
 
 it.each([
-  ['kubectl drain a', ['node/a cordoned', 'evicting pod default/web', 'pod/web evicted', 'node/a drained'], true],
-  ['kubectl drain a', ['node/a cordoned', 'error: unable to drain node "a"'], false],
-  ['kubectl get pods', ['NAME   READY', 'web    1/1'], false],
-])('whether the picture stays after "%s" has printed %j is %s', (command, output, stays) => {
-  expect(onlyConfirms(rowsOf([{ text: command, isCommand: true }, ...output.map((text) => ({ text }))]))).toBe(stays);
+  ['kubectl drain a', true, ['node/a cordoned', 'evicting pod default/web', 'pod/web evicted', 'node/a drained'], true],
+  ['kubectl drain a', true, ['node/a cordoned', 'error: unable to drain node "a"'], false],
+  ['kubectl delete pod web --dry-run=server', false, ['pod "web" deleted (server dry run)'], false],
+  ['kubectl get pods', false, ['NAME   READY', 'web    1/1'], false],
+])('whether the picture stays after "%s" (a change: %s) has printed %j is %s', (command, hasWritten, output, stays) => {
+  const terminal = ['', `$ ${command}`, ...output, '$ '].join('\n');
+  expect(onlyConfirms(rowsOf(typedLines(command, terminal, { hasWritten, errors: [] })))).toBe(stays);
+});
+
+it('what a failed command has written to standard error is marked, whatever its words', () => {
+  const lines = typedLines('ls a b', '$ ls a b\na\nls: b is missing\n$ ', {
+    hasWritten: false,
+    errors: ['ls: b is missing'],
+  });
+  expect(rowsOf(lines).flatMap(({ text, isMarked }) => (isMarked ? text : []))).toEqual(['ls: b is missing']);
 });

@@ -1,6 +1,6 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
-import type { PrintedLine } from '../../../../model/steps/printed-lines.ts';
-import { ONLY_LOOKS, REFUSAL } from '../../../lessons/player/command-kinds.ts';
+import type { LineSummary } from '../../../../model/protocol/ran-line.ts';
+import { commandLine, outputLine, type PrintedLine } from '../../../../model/steps/printed-lines.ts';
 import { rowsOfLine } from '../../../lessons/player/printed-rows.ts';
 
 export interface Row {
@@ -8,6 +8,8 @@ export interface Row {
   readonly kind: 'command' | 'output' | 'later' | 'more';
   readonly text: string;
   readonly isMarked?: boolean;
+  /** It is a command that has changed something. */
+  readonly hasWritten?: boolean | undefined;
 }
 
 /** So many rows fit a slide in the smallest type, and so many fit below its sentence. */
@@ -27,20 +29,19 @@ export const rowsOf = (lines: readonly PrintedLine[], mark?: string): Row[] => s
 
 export function allRowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
   const rows: Row[] = [];
-  let output: string[] = [];
+  let output: PrintedLine[] = [];
+  const isMarked = ({ text, isError }: PrintedLine): boolean =>
+    mark === undefined ? isError === true || TROUBLE.test(text) : text.includes(mark);
   const endOutput = (): void => {
-    const isMarked = (text: string): boolean =>
-      mark === undefined ? REFUSAL.test(text) || TROUBLE.test(text) : text.includes(mark);
-    rows.push(
-      ...narrowed(output).map((text, i): Row => ({ kind: 'output', text, isMarked: isMarked(output[i] ?? '') })),
-    );
+    const texts = narrowed(output.map(({ text }) => text));
+    rows.push(...output.map((line, i): Row => ({ kind: 'output', text: texts[i] ?? '', isMarked: isMarked(line) })));
     output = [];
   };
-  for (const { text, isCommand } of lines) {
-    if (isCommand) {
+  for (const line of lines) {
+    if (line.isCommand) {
       endOutput();
-      rows.push(...rowsOfLine({ text, isCommand }));
-    } else output.push(text);
+      rows.push(...rowsOfLine(line).map((row) => ({ ...row, hasWritten: line.hasWritten })));
+    } else output.push(line);
   }
   endOutput();
   return rows.slice(0, rows.findLastIndex(({ kind }) => kind !== 'later') + 1);
@@ -116,9 +117,7 @@ export function withoutEcho(rows: readonly Row[]): readonly Row[] {
 
 /** The first command that has changed something, with its first line. Empty if all have only looked, or were refused. */
 export function changeIn(rows: readonly Row[]): readonly Row[] {
-  const first = rows.findIndex(
-    ({ kind, text }, i) => kind === 'command' && !ONLY_LOOKS.test(text) && !REFUSAL.test(rows[i + 1]?.text ?? ''),
-  );
+  const first = rows.findIndex(({ kind, hasWritten }) => kind === 'command' && hasWritten);
   const pair = first < 0 ? [] : rows.slice(first, first + (rows[first + 1]?.kind === 'output' ? 2 : 1));
   return isBrief(pair) ? pair : pair.slice(0, 1);
 }
@@ -128,10 +127,11 @@ export const onlyConfirms = (rows: readonly Row[]): boolean =>
   changeIn(rows).length > 0 && rows.every(({ kind, text }) => kind !== 'output' || CONFIRMATION.test(text));
 
 /** A command, and what a terminal has printed since if it is the last one that was typed there. */
-export function typedLines(command: string, terminal: string): PrintedLine[] {
+export function typedLines(command: string, terminal: string, summary?: LineSummary): PrintedLine[] {
   const start = Math.max(terminal.lastIndexOf(`$ ${command}\n`), terminal.lastIndexOf(`# ${command}\n`));
   const after = start < 0 ? [] : terminal.slice(start).split('\n').slice(1);
   const isPrompt = (line: string): boolean => /^(\$|root@\S+#) /.test(line);
   const output = after.slice(0, -1).some(isPrompt) ? [] : after.map((line) => line.replace(/(\$|root@\S+#) $/, ''));
-  return [{ text: command, isCommand: true }, ...output.flatMap((text) => (text.trim() === '' ? [] : { text }))];
+  const shown = output.filter((text) => text.trim() !== '');
+  return [commandLine(command, summary), ...shown.map((text) => outputLine(text, summary))];
 }

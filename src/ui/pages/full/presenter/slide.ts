@@ -39,10 +39,10 @@ export function slideNow(session: Session): Slide {
   const stop = visits[index] && !state.isHeld ? stopOf(state) : undefined;
   const task = stop?.tasks?.at(Math.max(-1, openTaskOf(state) - 1));
   const mark = (phase === 'reached' ? stop?.question?.evidence?.mark : undefined) ?? task?.mark ?? stop?.mark;
-  const terminal = plain(terminalsStore(session).getState().shown?.text ?? '');
+  const { shown } = terminalsStore(session).getState();
   const own = stop?.tasks || stop?.goal || stop?.touch ? ownCommandOf(session, state) : undefined;
   const printed = stop && phase !== 'before' ? visits[index]?.stopRun?.printed : undefined;
-  const typed = own && inPages(allRowsOf(typedLines(own.command, terminal), mark));
+  const typed = own && inPages(allRowsOf(typedLines(own.command, plain(shown?.text ?? ''), shown?.summary), mark));
   // That picture says "Forbidden" itself, in larger type.
   const isDrawn = (text: string): boolean => /^idea\/access/.test(stop?.view ?? '') && text.includes('(Forbidden)');
   const rows = typed?.[0] ?? rowsOf(printed?.filter(({ text }) => !isDrawn(text)) ?? [], mark);
