@@ -1,7 +1,6 @@
 /** Draws a figure's cluster as it is now: as the map with its cards, as the picture of an idea, or as another view. */
 
 import type { Pod } from '../model/api/generated/types.ts';
-import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
@@ -11,7 +10,8 @@ import { podsOf } from '../runs/steps/counting.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 import type { Span } from '../scene/figure/film.ts';
-import { boxesNamed, outlinesOf, tintOf, without } from '../scene/figure/highlight.ts';
+import { without } from '../scene/figure/hiding.ts';
+import { boxesNamed, outlinesOf, tintOf } from '../scene/figure/highlight.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
 import { pictureScene } from '../scene/figure/picture.ts';
 import type { Plan } from '../scene/figure/plan.ts';
@@ -26,6 +26,7 @@ import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { answered, type WatchedCluster } from '../server/headless/scene.ts';
 import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';
+import { namesUsedBy } from './contents.ts';
 import { usualChoices } from './defaults.ts';
 import { faultsOf } from './lesson.ts';
 import { MapCamera } from './map-camera.ts';
@@ -85,6 +86,7 @@ export class Camera {
   readonly #map: MapCamera;
   #pod: string | undefined;
   #selection: Focus['selection'];
+  #names: readonly string[] | undefined;
 
   /** `figure` has its names filled in, and `pod` is what `$pod` stands for. */
   constructor(figure: Figure, watched: WatchedCluster, watch: Watch, pod: string | undefined) {
@@ -190,7 +192,7 @@ export class Camera {
       const planning = { plan: this.plan ?? exposure.plan, isFinal: exposure.plan !== undefined && !isMeasuring };
       // Cards that no build has measured fill the room that the page has kept for them.
       const isEstimated = !this.#map.hasMap && exposure.plan === undefined && !isMeasuring;
-      const paper = isEstimated || /^height *:/m.test(this.#figure.text) ? size : { width };
+      const paper = isEstimated || this.#figure.keys.includes('height') ? size : { width };
       const { plan, ...scene }: FigureScene = answered(
         (state, own) => this.#map.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }),
         watched,
@@ -208,13 +210,11 @@ export class Camera {
   /** Unless its address names a subject, a picture is about what the figure's commands name, or else its users. */
   #named(): Focus['selection'] {
     const { state } = this.#watched;
-    const { run, task, users = [] } = this.#figure;
     const keys = ['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Node', 'Pod'].flatMap((kind) =>
       state.keysOfKind(kind),
     );
-    const targets = users.map(({ to }) => to);
-    const words = JSON.stringify([run, controlActions(this.#figure), task?.solution, targets]).split(/[^\w-]+/);
-    const [key] = words.flatMap((word) => keys.filter((one) => one.endsWith(`/${word}`) && !isSystemKey(one)));
+    this.#names ??= namesUsedBy(this.#figure);
+    const [key] = this.#names.flatMap((word) => keys.filter((one) => one.endsWith(`/${word}`) && !isSystemKey(one)));
     return key === undefined ? undefined : { type: 'object', key };
   }
 
@@ -224,7 +224,7 @@ export class Camera {
     // What stands below the users does not count the calls between apps.
     const isOfUsers =
       view === undefined &&
-      /^show *:/m.test(this.#figure.text) &&
+      this.#figure.keys.includes('show') &&
       show.includes('users') &&
       /ed$/.test(counter.requests ?? '') &&
       !counter.of;

@@ -208,3 +208,9 @@ show: [quota/team, deployment/shop]
 run: kubectl scale deploy/shop --replicas=6`);
   expect(textOf(scene.boxes)).toMatch(/2 over the quota.*4 of 4 pods/);
 });
+
+it('an author hears that a picture draws only one of several flows', () => {
+  const text = 'view: idea/rules\nmanifest: ./shop.yaml\nusers: ';
+  expect(findingsOf(`${text}2/s, 3/s`)).toMatch(/^3 warning: This picture draws only one flow/m);
+  expect(findingsOf(`${text}2/s`)).not.toContain('only one flow');
+});

@@ -3,6 +3,7 @@
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { lineIn } from '../lessons/read/read.ts';
 import type { Pod } from '../model/api/generated/types.ts';
+import { plainConditions } from '../model/figures/actions.ts';
 import { isPlayable } from '../model/figures/controls.ts';
 import { type Figure, type FigureCaption, type FigureMistake, plainText } from '../model/figures/figure.ts';
 import { type FigureLayout, NARRATED_LETTERS } from '../model/figures/size.ts';
@@ -14,6 +15,7 @@ import { kindNamed } from '../scene/figure/kinds.ts';
 import { joined } from '../scene/figure/picture.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { startsOf, tryControls } from './controls/trials.ts';
+import { defaultsOf } from './defaults.ts';
 import { type Fit, type Recorded, record, usualMoves } from './record.ts';
 import { namesIn } from './recorder.ts';
 import { TEXT } from './text.ts';
@@ -74,8 +76,13 @@ export function checkFigure(figure: Figure): Checked {
 
 const lineWith = (text: string, piece: string): number => text.slice(0, text.indexOf(piece)).split('\n').length;
 
-const lineOfUsers = ({ text }: Figure, isOfManifest: boolean): number =>
-  lineIn(text, (isOfManifest ? /^manifest/m : /^(users|traffic)/m).exec(text)?.[0] ?? 'view');
+/** `traffic` is another name for `users`. */
+const keyOfUsers = ({ keys }: Figure): string => (keys.includes('traffic') ? 'traffic' : 'users');
+
+function lineOfUsers(figure: Figure, isOfManifest: boolean): number {
+  const key = isOfManifest ? 'manifest' : keyOfUsers(figure);
+  return lineIn(figure.text, figure.keys.includes(key) ? key : 'view');
+}
 
 /** How much room the picture and the captions need, in all of these runs. */
 function fitOf(figure: Figure, runs: readonly Recorded[]): Fit {
@@ -120,7 +127,9 @@ function* ofPicture(figure: Figure, runs: readonly Recorded[]): Generator<Found>
   const lack = shots.at(-1)?.scene.lack;
   if (shots.every(({ scene }) => scene.lack)) return yield ['view', TEXT.emptyPicture(lack ?? '')];
   if (figure.show.length > 0 && !figure.view?.startsWith('idea/cluster')) yield ['show', TEXT.showIgnored, 'warning'];
-  if (/^height:/m.test(figure.text)) yield ['height', TEXT.heightIgnored, 'warning'];
+  if (figure.keys.includes('height')) yield ['height', TEXT.heightIgnored, 'warning'];
+  if (defaultsOf(figure).followsOneFlow && (figure.users?.length ?? 0) > 1)
+    yield [keyOfUsers(figure), TEXT.oneFlowDrawn, 'warning'];
   const looks = runs.map(({ film }) => [...new Set(film.frames.map(({ scene }) => JSON.stringify(scene.boxes)))]);
   if (
     figure.run?.length &&
@@ -200,8 +209,9 @@ function* ofCaptions(figure: Figure, runs: readonly Recorded[]): Generator<Found
     const { path, when, say } = caption;
     const isIn = (set: 'shown' | 'alwaysTrue', { recorder }: Recorded): boolean =>
       [...recorder.captions[set]].some((one) => one.path === path);
-    const isLoss = JSON.stringify(when).includes('"unanswered"');
-    const why = !isLoss ? stateOf(figure, cluster) : cluster.users().length > 0 ? TEXT.nothingLost : TEXT.noTraffic;
+    const isLoss = typeof when !== 'string' && plainConditions(when).some(({ requests }) => requests === 'unanswered');
+    const whyNoLoss = cluster.users().length > 0 ? TEXT.nothingLost : TEXT.noTraffic;
+    const why = isLoss ? whyNoLoss : stateOf(figure, cluster);
     const showing = runs.find((run) => isIn('shown', run));
     if (showing) yield* ofNames(caption, showing.film.frames.find((one) => one.caption === say)?.scene);
     else if (isPlayable(figure)) yield [path, TEXT.controls.captionUnseen, 'warning'];
@@ -231,26 +241,29 @@ function* ofEndings({ namespace }: Figure, runs: readonly Recorded[]): Generator
 }
 
 /** What `record` has thrown, by line. Any other error is thrown again. */
-export function mistakeOf({ text }: Figure, error: unknown): FigureMistake {
+export function mistakeOf(figure: Figure, error: unknown): FigureMistake {
+  const { text } = figure;
   if (!(error instanceof SetbackError)) throw error;
   const { why, path, what, found } = error.setback;
-  const line = lineIn(text, path.replace(/^users/, /^traffic/m.test(text) ? 'traffic' : 'users'));
+  const line = lineIn(text, path.replace(/^users/, keyOfUsers(figure)));
   const sentence = `${what.trim().replace(/\.$/, '')}.`;
   if (why === 'refused')
     return { line, what: path.endsWith('.status') ? TEXT.failed(sentence) : TEXT.refused(sentence) };
   if (why === 'never') return { line, what: found === undefined ? TEXT.endless : TEXT.never(TEXT.count(found)) };
   const name = path.slice('let.'.length);
+  return { line: lineOfVariable(text, name), what: whyNoValue(name) };
+}
+
+/** The first line that uses a variable, or has a short form that does. */
+function lineOfVariable(text: string, name: string): number {
   const use = name === 'service' ? /\$service|^(traffic|users)|endpoint/ : new RegExp(`\\$${name}\\b|^ *exec:`);
-  const own =
-    name === 'service' ? TEXT.noneFor.service : /^(pod|node)$/.test(name) ? TEXT.noneFor.pod : TEXT.noneFor.other(name);
-  return {
-    line:
-      Math.max(
-        0,
-        text.split('\n').findIndex((one) => use.test(one)),
-      ) + 1,
-    what: own,
-  };
+  const index = text.split('\n').findIndex((line) => use.test(line.replace(/(^|\s)#.*/, '')));
+  return Math.max(0, index) + 1;
+}
+
+function whyNoValue(name: string): string {
+  if (name === 'service') return TEXT.noneFor.service;
+  return name === 'pod' || name === 'node' ? TEXT.noneFor.pod : TEXT.noneFor.other(name);
 }
 
 /** How the pods are, which is usually why something does not happen. */

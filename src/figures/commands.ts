@@ -2,19 +2,12 @@
 
 import { ranLinesIn, type SimulatedCluster } from '../engine/cluster.ts';
 import { summaryOf } from '../model/protocol/ran-line.ts';
-import type { Step } from '../model/steps/steps.ts';
 import { withoutEscapes } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
 import { TEXT } from './text.ts';
 
 /** The part `output` shows the first of them. */
 export const TERMINALS = [TERMINAL, ...[2, 3, 4, 5, 6].map((number) => `${TERMINAL}-${number}`)];
-
-/** How long it sleeps, if that is all that it does. */
-export function sleepMsOf(step: Step | undefined): number | undefined {
-  const [, amount, unit] = (typeof step === 'string' && /^sleep (\d+(?:\.\d+)?)([sm]?)$/.exec(step.trim())) || [];
-  return amount === undefined ? undefined : Number(amount) * (unit === 'm' ? 60_000 : 1_000);
-}
 
 /** The line that says why the last command at a terminal has failed. */
 export function errorAt(cluster: SimulatedCluster, terminal: string): string | undefined {

@@ -11,7 +11,6 @@ import { keyIn } from '../model/objects/keys.ts';
 import { selectsLabels } from '../model/objects/relations.ts';
 import type { IdeaName } from '../model/view-addresses.ts';
 import type { UsersSpec } from '../model/views/users.ts';
-import { objectsIn } from './files.ts';
 
 type Flows = (cluster: SimulatedCluster, services: readonly Service[]) => Partial<UsersSpec>[];
 
@@ -26,6 +25,8 @@ interface Defaults {
   readonly pastMs?: number;
   /** Its idea may pause for so long, and still go on. */
   readonly pauseMs?: number;
+  /** It draws the requests of one flow, however many there are. */
+  readonly followsOneFlow?: true;
 }
 
 const nameOf = ({ metadata }: Service): string => `${metadata.name}.${metadata.namespace}`;
@@ -118,11 +119,11 @@ export const DEFAULTS: Readonly<Partial<Record<IdeaName, Defaults>>> = {
   autoscaling: { users: steady(5), pastMs: 100_000, pauseMs: 330_000 },
   load: { users: steady(10), pastMs: 60_000 },
   limits: { pastMs: 65_000 },
-  request: { users: fromPod },
-  namespaces: { users: fromPod },
-  rules: { users: steady(4) },
+  request: { users: fromPod, followsOneFlow: true },
+  namespaces: { users: fromPod, followsOneFlow: true },
+  rules: { users: steady(4), followsOneFlow: true },
   entrances: { users: throughEachEntrance },
-  routes: { users: throughProxy },
+  routes: { users: throughProxy, followsOneFlow: true },
   reach: { users: fromAll },
   placement: { run: 'manifest', still: 'end' },
   drain: { run: 'kubectl drain $node --ignore-daemonsets --delete-emptydir-data' },
@@ -163,19 +164,15 @@ export function withUsualRun(figure: Figure): Figure {
 
 /** What is chosen in a figure's picture unless its author chooses. */
 export function usualChoices(figure: Figure): Figure['choices'] {
-  const { view = '', files, text, users = [] } = figure;
+  const { view = '', users = [] } = figure;
+  const { hasEgressRules, roleResources } = figure.contents;
   // The walls are drawn around one target, which says little about a policy for the caller.
-  const isOfEgress = users.some(({ from }) => from) && /\begress\b/i.test([text, ...Object.values(files)].join());
+  const isOfEgress = hasEgressRules && users.some(({ from }) => from);
   if (view === 'idea/reach' && (isOfEgress || new Set(users.map(({ to }) => to)).size > 1)) return { mode: 'flows' };
   if (view === 'idea/placement' && figure.cluster.zones) return { nodes: 'zones' };
   if (!/^idea\/access(?!\/Namespace)/.test(view)) return defaultsOf(figure).choices;
   // The requests that the picture follows are about pods, and its table is about anything.
-  const roles = Object.values(files).flatMap(objectsIn) as { rules?: { resources?: string[] }[] }[];
-  const resources = [
-    ...roles.flatMap(({ rules = [] }) => [rules].flat().flatMap((rule) => rule?.resources ?? [])),
-    ...[...text.matchAll(/--resource=(\S+)/g)].flatMap(([, list = '']) => list.split(',')),
-  ];
-  return resources.length > 0 && resources.every((one) => one === 'pods') ? {} : { mode: 'one' };
+  return roleResources.length > 0 && roleResources.every((one) => one === 'pods') ? {} : { mode: 'one' };
 }
 
 /** The users that suit a figure's picture, in its cluster as it is before the first frame. */

@@ -19,20 +19,40 @@ export const FILE_IN_COMMAND = /(?<=\s(?:-f|--filename|--values)[ =])(?!\w+:)[^\
 /** YAML reads a switch's `on` and `off` as booleans, unless they are quoted. */
 const ACTION_KEYS = ['prepare', 'run', 'solution', 'on', 'off', 'true', 'false'];
 
+/** A text in a figure as it is written, with the key that it, or its list, stands under. */
+export interface WrittenText {
+  readonly text: string;
+  readonly key: string;
+  readonly path: string;
+}
+
+/** In the order in which they are written. */
+export function writtenTexts(value: unknown, path = '', key = ''): WrittenText[] {
+  if (typeof value === 'string') return [{ text: value, key, path }];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, inner]) =>
+    writtenTexts(inner, `${path}[${name}]`, Array.isArray(value) ? key : name),
+  );
+}
+
+export const isCommandLine = ({ key }: WrittenText): boolean => ACTION_KEYS.includes(key);
+
 /** The files that the text of a figure names, each once. Read them, and hand them to `readFigure` by these paths. */
-export function filesOf(text: string): NamedFile[] {
+export const filesOf = (text: string): NamedFile[] => filesIn(parseYaml(text).documents[0]?.value, text);
+
+/** The same for a figure that has been parsed. Its text gives the lines. */
+export function filesIn(fields: unknown, text: string): NamedFile[] {
   const found = new Map<string, string>();
-  const walk = (value: unknown, at: string, key: string): void => {
-    if (typeof value === 'string') {
-      const isFile = key === 'switch' ? FILE_NAME.test(value) : /^(manifest|apply)$/.test(key) && !isInline(value);
-      const commands = ACTION_KEYS.includes(key) ? (value.match(FILE_IN_COMMAND) ?? []) : [];
-      for (const path of isFile ? [value] : commands) found.set(path, found.get(path) ?? at);
-    } else if (typeof value === 'object' && value !== null)
-      for (const [name, inner] of Object.entries(value))
-        walk(inner, `${at}[${name}]`, Array.isArray(value) ? key : name);
-  };
-  walk(parseYaml(text).documents[0]?.value, '', '');
+  for (const written of writtenTexts(fields))
+    for (const path of pathsIn(written)) found.set(path, found.get(path) ?? written.path);
   return [...found].map(([path, at]) => ({ path, line: lineIn(text, at) }));
+}
+
+function pathsIn(written: WrittenText): string[] {
+  const { text, key } = written;
+  if (key === 'switch') return FILE_NAME.test(text) ? [text] : [];
+  if (key === 'manifest' || key === 'apply') return isInline(text) ? [] : [text];
+  return isCommandLine(written) ? (text.match(FILE_IN_COMMAND) ?? []) : [];
 }
 
 /** A name for a file on the laptop that none of the others has. */

@@ -27,7 +27,7 @@ export function flowsIn(text: string): Flow[] | undefined {
 }
 
 /** A flow with the ends of one of the figure's `users`, or with none, is that one at a new rate. */
-export function completed({ users = [], namespace, cluster, text, files }: Figure, written: Flow): UsersSpec {
+export function completed({ users = [], namespace, cluster, contents }: Figure, written: Flow): UsersSpec {
   const { to: target, ...rest } = written;
   const given = target === undefined || target === OWN_TARGET ? rest : written;
   const isBare = !('to' in given || 'from' in given || 'name' in given);
@@ -41,7 +41,7 @@ export function completed({ users = [], namespace, cluster, text, files }: Figur
     (isByName ? flow.to?.replace(/^http:\/\/(?=[a-z][\w-]*\.[\w.-]+(\/|$))/, '') : flow.to) ??
     `Service/${namespace}/$service`;
   const isToService = /^(Service\/|[\w-]+(:\d+)?(\/|$))/.test(to) && !to.startsWith('Gateway/');
-  const isPublic = cluster.profile === 'cloud' && /LoadBalancer|NodePort/i.test([text, ...Object.values(files)].join());
+  const isPublic = cluster.profile === 'cloud' && contents.hasPublicService;
   const isFromOutside = !isToService || flow.via !== undefined || isPublic;
   const isFirst = known === undefined ? users.length === 0 : known === users[0];
   const place = known === undefined ? '' : ` (${users.indexOf(known) + 1})`;

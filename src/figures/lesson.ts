@@ -1,8 +1,10 @@
 /** A figure is the short form of a lesson. This is the long one. */
 
 import type { Lesson, Stop } from '../lessons/format/lesson.ts';
-import { controlActions, loneButtonOf, settingsOf } from '../model/figures/controls.ts';
+import { playedSteps, sendsUsers } from '../model/figures/actions.ts';
+import { loneButtonOf, settingsOf } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
+import { stringsIn } from '../model/figures/parsed.ts';
 import type { Finding, Step } from '../model/steps/steps.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
@@ -10,7 +12,7 @@ import { firstActions } from './controls/values.ts';
 import { completed } from './flows.ts';
 
 export const faultsOf = (figure: Figure): { readonly kind: string; readonly target?: unknown }[] =>
-  [...figure.prepare, ...(figure.run ?? []), ...controlActions(figure)].flatMap((step) =>
+  [...figure.prepare, ...playedSteps(figure)].flatMap((step) =>
     typeof step === 'object' && 'break' in step ? step.break : [],
   );
 
@@ -49,12 +51,12 @@ export const withFlows = (figure: Figure, steps: readonly Step[] = []): Step[] =
       : step,
   );
 
-export const namesFor = (figure: Figure, ...parts: unknown[]): Stop['let'] =>
-  Object.fromEntries(
-    Object.entries({ ...usualNames(figure), ...figure.let }).filter(([name]) =>
-      new RegExp(`\\$${name}\\b`).test(JSON.stringify(parts)),
-    ),
-  );
+/** Those of the figure's variables that these parts use. */
+export function namesFor(figure: Figure, ...parts: unknown[]): Stop['let'] {
+  const used = stringsIn(parts).flatMap((text) => text.match(/(?<=\$)\w+/g) ?? []);
+  const all = Object.entries({ ...usualNames(figure), ...figure.let });
+  return Object.fromEntries(all.filter(([name]) => used.includes(name)));
+}
 
 function prepared(figure: Figure, name: string, steps: readonly Step[] = []): Stop[] {
   const prepare = withFlows(figure, steps);
@@ -88,7 +90,7 @@ export function lessonOf(figure: Figure): Lesson {
   const ofSettings = (areOfUsers: boolean): Stop[] =>
     settingsOf(figure)
       .map(firstActions)
-      .filter(({ steps }) => steps.some((step) => 'users' in Object(step)) === areOfUsers)
+      .filter(({ steps }) => steps.some(sendsUsers) === areOfUsers)
       .flatMap(({ path, steps }) => prepared(figure, path, steps));
   const stops = [
     ...prepared(figure, 'install', applying(install.map(manifestOf))),

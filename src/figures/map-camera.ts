@@ -34,7 +34,6 @@ import {
   hasPodWithoutRoom,
   kindOfPart,
   layersOfParts,
-  mayAddRows,
   struckControlPlanes,
   unnamedParts,
   WORKLOADS,
@@ -126,7 +125,7 @@ export class MapCamera {
     const drawAt = (height?: number): FigureMap => figureMap(state, own, { width: paper.width, height }, options);
     // Where no build has measured the film, its first frame decides.
     const estimate = (): number =>
-      (this.#estimates[layout] ??= drawAt().scene.height + (mayAddRows(this.#figure) ? HEADROOM : 0));
+      (this.#estimates[layout] ??= drawAt().scene.height + (this.#figure.contents.mayAddObjects ? HEADROOM : 0));
     const measured = isFinal ? planned : undefined;
     const { scene, needs, gist } = drawAt(paper.height ?? measured ?? (isMeasuring ? undefined : estimate()));
     this.#order = scene.order;
@@ -142,7 +141,7 @@ export class MapCamera {
   }
 
   #options(sheet: Sheet, { sight, plan, paper }: MapExposure, lacksRoom: boolean): FigureOptions {
-    const { show, text } = this.#figure;
+    const { show } = this.#figure;
     const layers = this.#layers;
     const isOfParts = this.#figure.layers === undefined;
     const nodes = show.flatMap((part) => /^nodes?\/(.+)/.exec(part)?.[1] ?? []);
@@ -155,7 +154,7 @@ export class MapCamera {
     const named = namedObjects(sheet, this.#figure);
     const keys = isOfParts ? keysOfParts(sheet, this.#figure) : undefined;
     return {
-      layers: lacksRoom && !/^layers *:/m.test(text) ? [...layers, 'capacity'] : layers,
+      layers: lacksRoom && !this.#figure.keys.includes('layers') ? [...layers, 'capacity'] : layers,
       hasRecords: show.some((part) => IN_ROWS.test(kindOfPart(part))),
       pooling: this.#pooling,
       without: isOfParts ? unnamedParts(this.#figure, sheet.state) : [],

@@ -1,40 +1,48 @@
 /** The namespace that a figure's parts, conditions and `$pod` refer to. */
-import { partsIn } from '../model/figures/size.ts';
-import { objectsIn } from './files.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
+import { type KubectlCall, kubectlCalls, valuesOfFlag } from '../model/figures/parsed.ts';
+import type { Files } from '../model/steps/steps.ts';
+import { isCommandLine, objectsIn, writtenTexts } from './files.ts';
+import { parseSteps } from './parse.ts';
+import type { Fields } from './spellers.ts';
 
-const CREATES =
-  /\bkubectl\b.* (run|apply|create +(-f|deploy|deployment|job|cronjob|cj|service|svc|configmap|cm|secret|quota|sa|serviceaccount)) /;
+type Objects = readonly Partial<KubernetesObject>[];
+
+const CREATED = /^(-f|deploy|deployment|job|cronjob|cj|service|svc|configmap|cm|secret|quota|sa|serviceaccount)$/;
 const CLUSTER_WIDE =
   /^(Namespace|PersistentVolume|Cluster\w+|\w+Class|\w+AdmissionPolicy\w*|CustomResourceDefinition)$/;
 
-const namedIn = (manifests: readonly string[]): string | undefined =>
-  manifests
-    .flatMap(objectsIn)
-    .find(({ metadata }) => metadata?.namespace)
-    ?.metadata?.namespace?.toString();
-
-/** The namespaces in which a figure's actions create objects. */
-function usedBy(text: string, files: Readonly<Record<string, string>>): string[] {
-  let current = 'default';
-  return text.split(/\n|(?=\bkubectl |\bapply:)/).flatMap((action) => {
-    const flag = / (?:-n|--namespace)[ =]([a-z\d-]+)/.exec(action)?.[1];
-    if (action.includes(' set-context ')) current = flag ?? current;
-    if (!CREATES.test(action) && !action.startsWith('apply:')) return [];
-    const applied = Object.entries(files).flatMap(([path, content]) => (action.includes(path) ? content : []));
-    return flag ?? namedIn(applied) ?? current;
-  });
+/** That of the `objects` in its manifests. A figure of `parts` that creates nothing in `default` follows its actions. */
+export function namespaceOf(fields: Fields, parts: readonly string[], objects: Objects, files: Files): string {
+  const hasObjects = objects.some(({ kind = '' }) => !CLUSTER_WIDE.test(kind));
+  const named = namedIn(objects);
+  if (named !== undefined || hasObjects || 'view' in fields) return named ?? 'default';
+  const shown = parts.flatMap((part) => /^(?:ns|namespace)\/(.+)/.exec(part)?.[1] ?? []);
+  const used = usedBy(fields, files);
+  return ['default', ...shown].find((one) => used.includes(one)) ?? used[0] ?? 'default';
 }
 
-/** That of its manifests. A figure of parts that creates nothing in `default` follows its actions. */
-export function namespaceOf(
-  text: string,
-  manifests: readonly string[],
-  files: Readonly<Record<string, string>>,
-): string {
-  const hasObjects = manifests.flatMap(objectsIn).some(({ kind = '' }) => !CLUSTER_WIDE.test(kind));
-  const named = namedIn(manifests);
-  if (named !== undefined || hasObjects || /^view *:/m.test(text)) return named ?? 'default';
-  const shown = partsIn(text).flatMap((part) => /^(?:ns|namespace)\/(.+)/.exec(part)?.[1] ?? []);
-  const used = usedBy(text, files);
-  return ['default', ...shown].find((one) => used.includes(one)) ?? used[0] ?? 'default';
+const namedIn = (objects: Objects): string | undefined =>
+  objects.find(({ metadata }) => metadata?.namespace)?.metadata?.namespace?.toString();
+
+const creates = ({ verb, args: [first = ''] }: KubectlCall): boolean =>
+  verb === 'run' || verb === 'apply' || (verb === 'create' && CREATED.test(first));
+
+/** The namespaces in which a figure's actions create objects. */
+function usedBy(fields: Fields, files: Files): string[] {
+  const used: string[] = [];
+  let current = 'default';
+  const ofFiles = (paths: readonly string[]): string =>
+    namedIn(paths.flatMap((path) => (Object.hasOwn(files, path) ? objectsIn(files[path] ?? '') : []))) ?? current;
+  for (const written of writtenTexts(fields)) {
+    if (written.key === 'apply') used.push(ofFiles([written.text]));
+    if (!isCommandLine(written)) continue;
+    for (const call of kubectlCalls(parseSteps([written.text]))) {
+      // A variable has no value yet.
+      const flag = call.namespace?.includes('$') ? undefined : call.namespace;
+      if (call.args[0] === 'set-context') current = flag ?? current;
+      if (creates(call)) used.push(flag ?? ofFiles(valuesOfFlag(call.args, '-f', '--filename')));
+    }
+  }
+  return used;
 }

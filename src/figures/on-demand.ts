@@ -1,5 +1,7 @@
 /** Downloads what a figure needs in a reader's browser. Node has everything from the start (index.ts). */
+
 import { addPart, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
+import { allSteps } from '../model/figures/actions.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { loadFigureViews } from './camera.ts';
 
@@ -7,8 +9,10 @@ import { loadFigureViews } from './camera.ts';
 const USUAL_PARTS: readonly PartName[] = ['pictures', 'queries'];
 
 /** Loads a figure's view. The parts that it is likely to need are downloaded at the same time. */
-export async function loadAhead({ view, text }: Figure): Promise<void> {
-  const parts: readonly PartName[] = text.includes('kubectl') ? [...USUAL_PARTS, 'terminal'] : USUAL_PARTS;
+export async function loadAhead(figure: Figure): Promise<void> {
+  const { view } = figure;
+  const hasCommands = allSteps(figure).some((step) => typeof step === 'string');
+  const parts: readonly PartName[] = hasCommands ? [...USUAL_PARTS, 'terminal'] : USUAL_PARTS;
   // A name such as `$pod` is known only during the run, but the view is the same for any pod.
   const addresses = view === undefined ? [] : [view.replace(/\$\w+/g, 'any')];
   await Promise.all([loadFigureViews(addresses), ...parts.map(loadPart)]);

@@ -6,26 +6,36 @@ import { lineIn, readLesson, spelledOut } from '../lessons/read/read.ts';
 import { CLUSTER } from '../lessons/read/schema/actions.ts';
 import { typeOf } from '../lessons/read/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
-import { actionListsOf, controlActions } from '../model/figures/controls.ts';
-import { type Figure, type FigureMistake, MAX_FIGURE_BYTES, plainText } from '../model/figures/figure.ts';
-import { isWholeMap, partsIn } from '../model/figures/size.ts';
+import { allSteps, stepListsOf } from '../model/figures/actions.ts';
+import { controlActions } from '../model/figures/controls.ts';
+import {
+  type Figure,
+  type FigureMistake,
+  MAX_FIGURE_BYTES,
+  plainText,
+  type WrittenFigure,
+} from '../model/figures/figure.ts';
+import { type Parsed, stringsIn } from '../model/figures/parsed.ts';
+import { isWholeMap, namesInShow, type Outline, partsIn } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
+import { extrasOfOlderFigure } from '../released/figures/extras.ts';
 import { withStepsCounted } from '../released/lessons/old-rules/lessons.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { asArchitecture, ofArchitecture } from './architecture.ts';
+import { contentsOf } from './contents.ts';
 import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
 import { writtenPath } from './controls/spelling.ts';
 import { variablesOf, withValue } from './controls/values.ts';
-import { extrasOf } from './extras.ts';
-import { FILE_IN_COMMAND, filesOf, isInline, laptopName, objectsIn } from './files.ts';
+import { FILE_IN_COMMAND, filesIn, isInline, laptopName, objectsIn } from './files.ts';
 import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
+import { parseManifests, parseSteps } from './parse.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
 import { spellOut } from './short-forms.ts';
-import type { Fields } from './spellers.ts';
+import { type Fields, listed } from './spellers.ts';
 import { TEXT } from './text.ts';
 
 export type ReadFigure = { readonly figure: Figure } | { readonly mistakes: readonly FigureMistake[] };
@@ -64,17 +74,17 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   if ('apiVersion' in fields) return wrong(1, TEXT.isManifest);
   if (second !== undefined) return wrong(second.line, TEXT.oneDocument);
 
-  const named = filesOf(text);
+  const named = filesIn(fields, text);
   const unread = named.flatMap(({ path, line }) => {
     const what = Object.hasOwn(given, path) ? flawOfFile(path, given[path] ?? '') : TEXT.noFile(path);
     return what === undefined ? [] : { line, what };
   });
   if (unread.length > 0) return { mistakes: unread };
-  const manifests = [fields.manifest]
-    .flat()
-    .flatMap((one) => (typeof one !== 'string' ? [] : isInline(one) ? one : (given[one] ?? '')));
-  const objects = manifests.flatMap(objectsIn);
-  const namespace = namespaceOf(text, manifests, given);
+  const objects = listed(fields.manifest)
+    .filter((one) => typeof one === 'string')
+    .flatMap((one) => objectsIn(isInline(one) ? one : (given[one] ?? '')));
+  const outline = outlineOf(fields);
+  const namespace = namespaceOf(fields, partsIn(outline), objects, given);
 
   if (IDEAS.some((idea) => idea === fields.view && idea !== 'labels'))
     return all([['view', TEXT.isPicture(`${fields.view}`)]]);
@@ -86,10 +96,10 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const asWritten = (path: string): string =>
     writtenPath(fields, path).replace(/^\[captions\]\[(\d+)\]/, (whole, i) => spelled.captionPaths[i] ?? whole);
   if (ofForm.length > 0) return all(ofForm.map(([path, what]) => [asWritten(path), what]));
-  const isMap = isWholeMap(text);
+  const isMap = isWholeMap(outline);
   const written = (isMap ? { ...spelled.fields, view: undefined } : spelled.fields) as Written;
   if (written.layers && !isMap) return all([['layers', TEXT.layersNeedMap]]);
-  const figure = figureOf(
+  const own = figureOf(
     text,
     fields,
     written,
@@ -97,14 +107,25 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
     named.map(({ path }) => [path, given[path] ?? '']),
     spelled.captionPaths,
   );
+  const manifests = parseManifests(Object.values(own.files));
+  const actions = parseSteps(allSteps(own));
+  const figure: Figure = { ...own, contents: contentsOf(own, manifests, actions) };
   if (written.view === 'architecture') return { figure: asArchitecture(figure, written) };
-  const complaints = [...ofSense(written, figure), ...ofParts(written, objects), ...ofActs(figure)];
+  const complaints = [...ofSense(written, figure, manifests), ...ofParts(written, objects), ...ofActs(figure)];
   if (complaints.length > 0) return all(complaints);
   const drawn = isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure;
-  const { install, users } = extrasOf(drawn);
-  const steps = Object.values(stepListsOf(figure)).flatMap((some = []) => some);
-  return { figure: withStepsCounted({ ...drawn, users, install: written.install ?? install }, steps) };
+  const asksForMap = outline.has('layers') || outline.view === 'map' || namesInShow(outline).includes('map');
+  const older = extrasOfOlderFigure(drawn, { manifests, actions, asksForMap });
+  const install = written.install ?? older.install ?? figure.contents.addOns;
+  return { figure: withStepsCounted({ ...drawn, ...older, install }, allSteps(figure)) };
 }
+
+const outlineOf = (fields: Fields): Outline => ({
+  has: (key) => Object.hasOwn(fields, key),
+  view: fields.view === undefined ? undefined : String(fields.view),
+  show: stringsIn(fields.show).join(' '),
+  isInteractive: fields.interactive === true,
+});
 
 function flawOfFile(name: string, text: string): string | undefined {
   const { documents, mistake } = readYaml(text);
@@ -119,7 +140,7 @@ function figureOf(
   namespace: string,
   named: readonly (readonly [string, string])[],
   captionPaths: readonly string[],
-): Figure {
+): WrittenFigure {
   const files: Record<string, string> = {};
   const add = (path: string, content: string): string => {
     const name = laptopName(path, Object.keys(files));
@@ -138,6 +159,7 @@ function figureOf(
   const { task, view, captions = [] } = written;
   return {
     text,
+    keys: Object.keys(fields),
     namespace,
     files,
     cluster: { seed: 1, ...(spelledOut(written.cluster, CLUSTER) as Written['cluster']) },
@@ -158,7 +180,7 @@ function figureOf(
     install: written.install ?? [],
     prepare: steps(written.prepare),
     run: written.run && steps(written.run),
-    show: written.view === undefined ? partsIn(text) : (written.show ?? []),
+    show: written.view === undefined ? partsIn(outlineOf(fields)) : (written.show ?? []),
     captions: captions.map((caption, i) => ({ ...caption, path: captionPaths[i] ?? 'captions' })),
     ...controlsIn(written, { fields, namespace, steps, manifests }),
     task: task && { ...task, solution: task.solution && steps(task.solution) },
@@ -166,7 +188,7 @@ function figureOf(
 }
 
 /** What no schema can say. */
-function* ofSense(written: Written, figure: Figure): Generator<Complaint> {
+function* ofSense(written: Written, figure: Figure, manifests: Parsed): Generator<Complaint> {
   const { buttons, task } = figure;
   for (const [i, one] of written.manifest?.entries() ?? []) {
     const what = isInline(one) ? flawOfFile(TEXT.inlineManifest, one) : undefined;
@@ -179,7 +201,7 @@ function* ofSense(written: Written, figure: Figure): Generator<Complaint> {
     !figure.view
   )
     yield ['', TEXT.nothing];
-  yield* ofControls(figure);
+  yield* ofControls(figure, manifests);
   if (written.users && written.traffic) yield ['traffic', TEXT.usersTwice];
   if (task && buttons.length === 0 && !task.solution) yield ['task', TEXT.needsSolution];
   if (written.height?.some((height) => !(Number.isInteger(height) && height >= 60 && height <= 2000)))
@@ -197,18 +219,6 @@ function* ofParts({ show = [], view }: Written, objects: readonly Partial<Kubern
   }
 }
 
-/** By their paths. */
-function stepListsOf(figure: Figure): Record<string, readonly Step[] | undefined> {
-  const { prepare, run, task, switches } = figure;
-  return {
-    prepare,
-    run,
-    ...Object.fromEntries(switches.map((toggle) => [`${toggle.path}.prepare`, toggle.prepare])),
-    ...actionListsOf(figure),
-    'task.solution': task?.solution,
-  };
-}
-
 /** The reader of lessons knows which faults and options make sense. */
 function* ofActs(figure: Figure): Generator<Complaint> {
   const { cluster, sliders } = figure;
@@ -219,7 +229,7 @@ function* ofActs(figure: Figure): Generator<Complaint> {
   };
   const ofCluster = check({ cluster });
   if (ofCluster !== undefined) yield ['cluster', ofCluster];
-  for (const [path, steps = []] of Object.entries(stepListsOf(figure)))
+  for (const [path, steps] of Object.entries(stepListsOf(figure)))
     for (const [i, step] of steps.entries()) {
       const what =
         typeof step === 'object' && 'break' in step ? check({ stops: [{ name: '-', do: [step] }] }) : undefined;

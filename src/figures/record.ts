@@ -2,6 +2,7 @@
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Stop } from '../lessons/format/lesson.ts';
+import { sleepMsOf } from '../model/figures/actions.ts';
 import {
   type FigureControls,
   firstValueOf,
@@ -22,7 +23,7 @@ import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
 import { watchCluster } from '../server/headless/scene.ts';
 import { TrafficAudit, type TrafficFinding } from '../server/headless/traffic-audit.ts';
-import { errorAt, sleepMsOf } from './commands.ts';
+import { errorAt } from './commands.ts';
 import { figureAt } from './controls/values.ts';
 import { defaultsOf } from './defaults.ts';
 import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';

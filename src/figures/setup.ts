@@ -3,6 +3,7 @@
 import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { enter } from '../lessons/play/stops.ts';
+import { sendsUsers } from '../model/figures/actions.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import type { RunInput } from '../model/runs/run.ts';
 import { SetbackError } from '../model/steps/setback.ts';
@@ -63,7 +64,7 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
   } as const;
   const { pastMs = 0 } = defaultsOf(figure);
   // Only the pod's readiness is seen from here, and an app without a probe may listen much later.
-  const isSlow = isIdea(figure.view ?? '') || Object.values(files).some((text) => text.includes('startMs'));
+  const isSlow = isIdea(figure.view ?? '') || figure.contents.hasSlowStart;
   const play = (stop: Stop): void => {
     try {
       names = enter(host, { stop, files, names }).names;
@@ -81,7 +82,8 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
   for (const stop of before.slice(0, -1)) play(stop);
   // Starting the map's users takes time, and the moment that the author has waited for would pass.
   const keepsMoment = figure.layers !== undefined && isWait(figure.prepare.at(-1));
-  if (figure.users === undefined && !keepsMoment && !JSON.stringify(stops).includes('{"users":'))
+  const hasOwnUsers = stops.some((stop) => [...(stop.prepare ?? []), ...(stop.do ?? [])].some(sendsUsers));
+  if (figure.users === undefined && !keepsMoment && !hasOwnUsers)
     for (const stop of stopsForUsers(figure, usualUsers(figure, host.cluster))) play(stop);
   if (pastMs > 0 && !isWait(figure.prepare.at(-1))) idle.pass(pastMs);
   play(before.at(-1) as Stop);

@@ -1,4 +1,5 @@
 /** From controls that have passed the schema to those of a `Figure`, and what no schema can say of them. */
+
 import type { Complaint } from '../../lessons/read/check.ts';
 import {
   type Controlled,
@@ -8,6 +9,7 @@ import {
   isPlayable,
 } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
+import { type Parsed, stringsIn } from '../../model/figures/parsed.ts';
 import { namespaceFlagOf } from '../../model/protocol/command-line.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
@@ -75,10 +77,10 @@ export function controlsIn(written: WrittenControls, { fields, namespace, steps,
   };
 }
 
-export function* ofControls(figure: Figure): Generator<Complaint> {
+export function* ofControls(figure: Figure, manifests: Parsed): Generator<Complaint> {
   const { switches, sliders, captions, run, until, task } = figure;
   for (const toggle of switches) yield* ofSwitch(figure, toggle);
-  for (const slider of sliders) yield* ofSlider(figure, slider);
+  for (const slider of sliders) yield* ofSlider(figure, slider, manifests);
   for (const { path, when, switch: position } of captions) {
     if (position !== undefined && switches.length === 0) yield [path, TEXT.noSwitch];
     if (when === 'end' && isPlayable(figure) && !run?.length && !until && !task) yield [path, TEXT.controls.noEnd];
@@ -93,7 +95,7 @@ function* ofSwitch(figure: Figure, { path, field, manifest, prepare, on, off }: 
   yield* ofFields(figure, path, field ?? []);
 }
 
-function* ofSlider(figure: Figure, slider: FigureSlider): Generator<Complaint> {
+function* ofSlider(figure: Figure, slider: FigureSlider, manifests: Parsed): Generator<Complaint> {
   const { path, name, field, rest, from, to, start, run } = slider;
   const others = figure.sliders.slice(0, figure.sliders.indexOf(slider)).map((one) => one.name);
   const taken = ['pod', 'node', 'service', 'entry', 'target', 'value', ...Object.keys(figure.let), ...others];
@@ -102,8 +104,8 @@ function* ofSlider(figure: Figure, slider: FigureSlider): Generator<Complaint> {
   yield* ofFields(figure, path, [field ?? [], rest ?? []].flat());
   if (!(from < to && start >= from && start <= to)) yield [path, TEXT.sliderRange];
   const variables = [...variablesOf(figure, slider), ...(run ? ['value'] : [])];
-  const uses = JSON.stringify(run ?? [figure.text, figure.files]);
-  if (!field && !variables.some((variable) => uses.includes(`$${variable}`)))
+  const uses = stringsIn(run ?? [{ ...figure, text: '', files: {} }, manifests.documents]);
+  if (!field && !variables.some((variable) => uses.some((text) => text.includes(`$${variable}`))))
     yield [path, variables.includes('value') ? TEXT.unusedSlider : TEXT.controls.needsName];
 }
 

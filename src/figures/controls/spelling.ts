@@ -38,14 +38,20 @@ const withPositions = ({ true: on, false: off, ...rest }: Fields): Fields => ({
   ...(off !== undefined && { off }),
 });
 
-const RATE = /\$value(?= ?\/ ?s\b)|(?<="perSecond":)"\$value"/;
+const RATE = /\$value(?= ?\/ ?s\b)/;
 
 /** Whether an action, as it is written, sends requests at the rate of its slider. */
-export const setsRate = (step: unknown): boolean => isFields(step) && RATE.test(JSON.stringify(step.users ?? ''));
+export const setsRate = (step: unknown): boolean => isFields(step) && listed(step.users).some(hasRate);
+
+const hasRate = (flow: unknown): boolean => (isFields(flow) ? flow.perSecond === '$value' : RATE.test(`${flow}`));
 
 /** The schema wants a rate to be a number. `controlsIn` puts the variable back. */
-const withSomeRate = (step: unknown): unknown =>
-  setsRate(step) ? JSON.parse(JSON.stringify(step).replace(RATE, '1')) : step;
+function withSomeRate(step: unknown): unknown {
+  if (!isFields(step) || !setsRate(step)) return step;
+  const atSomeRate = (flow: unknown): unknown =>
+    isFields(flow) ? { ...flow, perSecond: 1 } : `${flow}`.replace(RATE, '1');
+  return { ...step, users: Array.isArray(step.users) ? step.users.map(atSomeRate) : atSomeRate(step.users) };
+}
 
 export function controlSpellers({ names, steps, told }: Spellers): Record<ControlKey, Speller> {
   const all =

@@ -1,6 +1,7 @@
 /** What the values of its switches and sliders make of a figure. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import {
+  type Controlled,
   type FigureSlider,
   type FigureSwitch,
   firstValueOf,
@@ -34,7 +35,7 @@ export function figureAt(written: Figure, values: Values | undefined = firstValu
 }
 
 /** Outside a slider's own actions, `$value` belongs to the first slider that has no other use, or else to the first. */
-export function variablesOf({ sliders }: Figure, { name, path }: FigureSlider): string[] {
+export function variablesOf({ sliders }: Controlled, { name, path }: FigureSlider): string[] {
   const owner = sliders.find((one) => !(one.name ?? one.field ?? one.run)) ?? sliders[0];
   return [...(name ? [name] : []), ...(owner?.path === path ? ['value'] : [])];
 }
@@ -42,9 +43,15 @@ export function variablesOf({ sliders }: Figure, { name, path }: FigureSlider): 
 /** A unit may follow a variable, as in `$valueMi`, and a variable that stands alone becomes a number. */
 export function withValue<Data>(data: Data, variables: readonly string[], value: number): Data {
   if (variables.length === 0) return data;
-  const variable = `\\$(${variables.join('|')})`;
-  const uses = new RegExp(`(?<!\\\\)"${variable}"|${variable}(?![a-z]{3})`, 'g');
-  return JSON.parse(JSON.stringify(data).replace(uses, `${value}`));
+  const uses = new RegExp(`\\$(${variables.join('|')})(?![a-z]{3})`, 'g');
+  const inText = (text: string): string => text.replace(uses, `${value}`);
+  const filled = (part: unknown): unknown => {
+    if (typeof part === 'string') return variables.some((name) => part === `$${name}`) ? value : inText(part);
+    if (Array.isArray(part)) return part.map(filled);
+    if (typeof part !== 'object' || part === null) return part;
+    return Object.fromEntries(Object.entries(part).map(([key, inner]) => [inText(key), filled(inner)]));
+  };
+  return filled(data) as Data;
 }
 
 /** What a setting does to the running cluster when it gets this value, and where that is written. */

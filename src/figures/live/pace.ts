@@ -1,7 +1,7 @@
 /** How much of the cluster's time each frame of a live run covers. */
 
+import { sleepMsOf } from '../../model/figures/actions.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
-import { sleepMsOf } from '../commands.ts';
 
 /** A frame is shown for so long. */
 export const FRAME_MS = 250;

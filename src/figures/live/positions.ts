@@ -1,12 +1,15 @@
 /** Reads the position of a switch or a slider from the cluster, where its actions say exactly what to look at. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { Fault } from '../../model/cluster.ts';
+import { sleepMsOf } from '../../model/figures/actions.ts';
 import { type FigureSlider, type FigureSwitch, isSlider, type Setting } from '../../model/figures/controls.ts';
+import { valuesOfFlag } from '../../model/figures/parsed.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { isAimedAt } from '../../runs/steps/performer.ts';
 import { kindNamed } from '../../scene/figure/kinds.ts';
-import { sleepMsOf } from '../commands.ts';
+import { parseSteps } from '../parse.ts';
 
 /** Undefined where the cluster does not tell. */
 export const positionOf = (setting: Setting, cluster: SimulatedCluster): number | undefined =>
@@ -18,11 +21,14 @@ const changesIn = (steps: readonly Step[] = []): Step[] =>
 
 function replicasOf({ run, name: variable = 'value' }: FigureSlider, cluster: SimulatedCluster): number | undefined {
   const [command, other] = changesIn(run);
-  const replicas = new RegExp(` --replicas[= ]\\$(value|${variable})(?!\\S)`);
-  if (typeof command !== 'string' || other !== undefined || !replicas.test(command)) return undefined;
-  const [flag = '', namespace = 'default'] = / (?:-n|--namespace)[= ](\S+)/.exec(command) ?? [];
-  const rest = command.replace(replicas, '').replace(flag, '').trim();
-  const [, word, name = ''] = /^kubectl scale (\w+)(?:\.apps)?[/ ](\S+)$/.exec(rest) ?? [];
+  if (command === undefined || other !== undefined) return undefined;
+  const [{ kubectl } = {}, second] = parseSteps([command]).commands;
+  if (kubectl?.verb !== 'scale' || second !== undefined) return undefined;
+  const { namespace = 'default', args } = kubectl;
+  const [replicas = ''] = valuesOfFlag(args, '--replicas');
+  if (!['$value', `$${variable}`].includes(replicas)) return undefined;
+  const operands = args.filter((arg) => arg !== replicas && !arg.startsWith('--replicas'));
+  const [, word, name = ''] = /^(\w+)(?:\.apps)?[/ ](\S+)$/.exec(operands.join(' ')) ?? [];
   const kind = word && kindNamed(word.toLowerCase());
   return kind ? (cluster.get(kind, namespace, name) as Deployment | undefined)?.spec?.replicas : undefined;
 }

@@ -2,15 +2,17 @@
  * A figure's cluster while the reader plays with it. It is recorded one frame at a time and never runs ahead of the
  * page, so a move always finds the cluster that the reader sees.
  */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { unlessStuck } from '../../lessons/play/stops.ts';
+import { sleepMsOf } from '../../model/figures/actions.ts';
 import { controlActions, type FigureButton, type Setting, settingsOf } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
 import { filled, type Names, type Step } from '../../model/steps/steps.ts';
 import { TERMINAL } from '../../runs/steps/watch.ts';
 import { LONGEST_TRAVEL_MS } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Sequence, Tick } from '../../scene/figure/live.ts';
-import { reasonIn, sleepMsOf } from '../commands.ts';
+import { reasonIn } from '../commands.ts';
 import { actionsAt, withValue } from '../controls/values.ts';
 import { withFlows } from '../lesson.ts';
 import { MOST_LETTERS } from '../narration.ts';

@@ -1,11 +1,12 @@
 /** Carries out the actions of a reader's moves side by side, so that one that waits never holds up the next. */
+import { sleepMsOf } from '../../model/figures/actions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files, Step } from '../../model/steps/steps.ts';
 import { refusalOf } from '../../runs/history/playhead.ts';
 import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
 import { TERMINAL, type Watch } from '../../runs/steps/watch.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
-import { errorAt, sleepMsOf, TERMINALS } from '../commands.ts';
+import { errorAt, TERMINALS } from '../commands.ts';
 import { TEXT } from '../text.ts';
 
 /** By then the shell has read what was typed. */

@@ -10,9 +10,38 @@ import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable,
 export const MAX_FIGURE_BYTES = 200_000;
 export const MAX_FIGURE_FILE_BYTES = 1_000_000;
 
-export interface Figure extends Controlled {
-  /** As the author wrote it. Its size and the lines of its mistakes follow from this. */
+export interface Figure extends WrittenFigure {
+  readonly contents: FigureContents;
+}
+
+/** What a figure's manifests, commands and conditions have in them. Its defaults follow from this. */
+export interface FigureContents {
+  /** Those that it needs, and does not install itself. */
+  readonly addOns: readonly AddOn[];
+  /** The components that its actions stop, start or break. */
+  readonly components: readonly string[];
+  /** Whether objects may be created after the first frame. */
+  readonly mayAddObjects: boolean;
+  readonly hasResourceRequests: boolean;
+  /** It changes or shows what pods request, or waits for a pod that has no node. */
+  readonly isAboutRoom: boolean;
+  readonly setsTaints: boolean;
+  /** It has persistent volumes, or works on a ConfigMap or a Secret after the first frame. */
+  readonly hasStorage: boolean;
+  /** Of the type NodePort or LoadBalancer. */
+  readonly hasPublicService: boolean;
+  readonly hasEgressRules: boolean;
+  /** It says of an image how long that takes to start. */
+  readonly hasSlowStart: boolean;
+  /** The resources in its Roles and ClusterRoles. */
+  readonly roleResources: readonly string[];
+}
+
+export interface WrittenFigure extends Controlled {
+  /** As the author wrote it. Only the room that a page reserves for it, and the lines of its mistakes, follow from this. */
   readonly text: string;
+  /** The keys at the top of that text. */
+  readonly keys: readonly string[];
   readonly title: string;
   readonly cluster: ClusterOptions;
   /** Of the first object in its manifests that names one. */

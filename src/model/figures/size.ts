@@ -42,43 +42,66 @@ export const needsMap = (part: string): boolean =>
     part,
   );
 
+const COMMENT = /(^|\s)#.*/g;
+
 /** The lines that belong to a key at the top level, without the key and without comments. */
 const section = (text: string, key: string): string | undefined =>
-  new RegExp(`^${key} *:(.*(\\n(?![a-z]).*)*)`, 'm').exec(text)?.[1]?.replace(/(^|\s)#.*/g, '');
+  new RegExp(`^${key} *:(.*(\\n(?![a-z]).*)*)`, 'm').exec(text)?.[1]?.replace(COMMENT, '');
+
+/** What decides which kind of picture a figure has. Its reader takes that from the parsed figure. */
+export interface Outline {
+  has(key: string): boolean;
+  readonly view: string | undefined;
+  /** The names in `show`, with anything between them. */
+  readonly show: string | undefined;
+  readonly isInteractive: boolean;
+}
+
+const outlineOf = (text: string): Outline => ({
+  has: (key) => section(text, key) !== undefined,
+  view: section(text, 'view')?.replace(/['"]/g, '').trim(),
+  show: section(text, 'show'),
+  isInteractive: /^\s*(true|yes|on)/i.test(section(text, 'interactive') ?? ''),
+});
+
+export const namesInShow = ({ show }: Outline): string[] => show?.toLowerCase().match(/\w[\w./-]*/g) ?? [];
 
 /** The parts that `show` names, and those that other keys bring with them. */
-export function partsIn(text: string): string[] {
-  const has = (key: string): boolean => section(text, key) !== undefined;
-  const written = section(text, 'show')
-    ?.toLowerCase()
-    .match(/\w[\w./-]*/g) ?? ['map'];
-  const parts = written.flatMap((part) => (part === 'map' ? ['nodes', 'pods', 'users'] : part));
-  const more = [
-    has('counter') && !parts.includes('users') && 'counter',
-    has('task') && !has('button') && !parts.includes('output') && 'terminal',
-  ];
-  return [...new Set([...parts, ...more])].filter((part) => part !== false);
+export function partsIn(outline: Outline): string[] {
+  const { has } = outline;
+  const named = namesInShow(outline);
+  const parts = (named.length > 0 ? named : ['map']).flatMap((part) =>
+    part === 'map' ? ['nodes', 'pods', 'users'] : part,
+  );
+  if (has('counter') && !parts.includes('users')) parts.push('counter');
+  if (has('task') && !has('button') && !parts.includes('output')) parts.push('terminal');
+  return [...new Set(parts)];
 }
 
 /** Whether it is the map with all that the cluster has, and not only with the parts in `show`. */
-export function isWholeMap(text: string): boolean {
-  const view = section(text, 'view')?.trim();
-  if (view !== undefined) return view === 'map' && section(text, 'show') === undefined;
-  const parts = partsIn(text);
+export function isWholeMap(outline: Outline): boolean {
+  const { has, view, isInteractive } = outline;
+  if (view !== undefined) return view === 'map' && !has('show');
+  const parts = partsIn(outline);
   const workloads = parts.filter((part) => /^(deploy(ment)?|statefulset|sts|daemonset|ds|job)\//.test(part));
   return (
-    /^(layers *:|interactive *: *(true|yes|on))/m.test(text) ||
+    has('layers') ||
+    isInteractive ||
     parts.some((part) => /^nodes?\b/.test(part)) ||
     (parts.includes('pods') && workloads.length > 1)
   );
 }
 
 /** Whether it draws the map or cards, whose height is known only once they have been drawn. */
-export const hasOwnHeight = (text: string): boolean => section(text, 'view') === undefined || isWholeMap(text);
+export const hasOwnHeight = (text: string): boolean =>
+  section(text, 'view') === undefined || isWholeMap(outlineOf(text));
 
 /** Until a map has been measured, it has room for two rows. */
 const MAP_HEIGHT = 360;
+const MAP_WIDTH = { wide: 680, narrow: 340 };
 const CARD_HEIGHT = 76;
+const PICTURE = { wide: { width: 960, height: 540 }, narrow: { width: 480, height: 660 } };
+const VIEW = { wide: { width: 680, height: 480 }, narrow: { width: 320, height: 560 } };
 
 /** What a build has measured, where the text alone allows only an estimate. */
 export interface Measured extends Readonly<Record<FigureLayout, { readonly height: number }>> {
@@ -88,29 +111,23 @@ export interface Measured extends Readonly<Record<FigureLayout, { readonly heigh
 
 export function sizeOf(source: string, layout: FigureLayout, measured?: Measured): FigureSize {
   const text = source.replace(/\r/g, '');
-  if (/^['"]?architecture\b/.test(section(text, 'view')?.trim() ?? '')) return architectureSize(layout);
-  const has = (key: string): boolean => section(text, key) !== undefined;
+  const outline = outlineOf(text);
+  const { has, view = '' } = outline;
+  if (view === 'architecture') return architectureSize(layout);
   const isWide = layout === 'wide';
-  const isPicture = /idea\/|labels/.test(section(text, 'view') ?? '');
-  const parts = partsIn(text);
-  const isMap = isWholeMap(text) || (!has('view') && parts.some(needsMap));
-  const cards = parts.filter((part) => !isStrip(part) && !needsMap(part));
+  const isPicture = /idea\/|labels/.test(view);
   const panelRows = panelRowsOf((key) => section(text, key), layout);
-  const width = isPicture ? (isWide ? 960 : 480) : isWide ? 680 : isMap ? 340 : 320;
-  const cardRows = Math.ceil(cards.length / (isWide ? 2 : 1));
-  const bands = [
-    ...(isMap ? [MAP_HEIGHT] : Array<number>(cardRows).fill(CARD_HEIGHT)),
-    ...parts.filter(isStrip).map(stripHeight),
-  ];
-  const needed = bands.reduce((sum, band) => sum + band + ROW_GAP, 2 * PADDING - ROW_GAP);
-  const asked = section(text, 'height')?.match(/\d+/g)?.map(Number);
-  const height = isPicture
-    ? (measured?.[layout].height ?? (isWide ? 540 : 660))
-    : (asked?.at(isWide ? 0 : -1) ??
-      (has('view') && !isMap ? (isWide ? 480 : 560) : (measured?.[layout].height ?? needed)));
+  const { width, height: usual } = isPicture ? PICTURE[layout] : roomFor(outline, layout);
+  const asked = isPicture
+    ? undefined
+    : section(text, 'height')
+        ?.match(/\d+/g)
+        ?.at(isWide ? 0 : -1);
+  const drawn = isPicture || hasOwnHeight(text) ? measured?.[layout].height : undefined;
+  const height = Number(asked ?? drawn ?? usual);
   const captions = [
     section(text, 'captions')?.split(/^[ -]*\w[\w /=.-]*:/m) ?? [],
-    text.match(/- say:.*/g) ?? [],
+    text.replace(COMMENT, '').match(/- say:.*/g) ?? [],
   ].flat();
   const letters =
     measured?.letters ?? Math.max(NARRATED_LETTERS, ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length));
@@ -134,6 +151,24 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     rows,
     isPicture,
     total: `${own}px + ${captionHeight + 44 * (rows.length + panelRows) + 52}px`,
+  };
+}
+
+/** The room for the map, for cards, or for a view other than a picture, before anything has been drawn. */
+function roomFor(outline: Outline, layout: FigureLayout): { width: number; height: number } {
+  const parts = partsIn(outline);
+  const isMap = isWholeMap(outline) || (!outline.has('view') && parts.some(needsMap));
+  const { width, height } = VIEW[layout];
+  if (outline.has('view') && !isMap) return { width, height };
+  const cards = parts.filter((part) => !isStrip(part) && !needsMap(part));
+  const cardRows = Math.ceil(cards.length / (layout === 'wide' ? 2 : 1));
+  const bands = [
+    ...(isMap ? [MAP_HEIGHT] : Array<number>(cardRows).fill(CARD_HEIGHT)),
+    ...parts.filter(isStrip).map(stripHeight),
+  ];
+  return {
+    width: isMap ? MAP_WIDTH[layout] : width,
+    height: bands.reduce((sum, band) => sum + band + ROW_GAP, 2 * PADDING - ROW_GAP),
   };
 }
 

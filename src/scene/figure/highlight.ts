@@ -1,8 +1,8 @@
-/** Finds the parts that an author names, and outlines or hides them. */
+/** Finds the parts that an author names, and outlines them. */
 import { isPartNamed } from '../../model/shown-parts.ts';
 import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
 import { bottom, centre, inset, overlaps, type Rect, rect, right } from '../kit/geometry.ts';
-import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';
+import type { Box, Colour, Mark, RectMark, TextMark } from '../kit/scene.ts';
 import { boundsOf, box, placed } from '../kit/sheet/marks.ts';
 import type { FigureScene } from './index.ts';
 import { kindNamed, PLAIN_KINDS } from './kinds.ts';
@@ -52,20 +52,7 @@ const keyOfBox = (id: string): string => id.replace(/^entrance\/([^/]+\/[^/]*\/[
 const isOfKindNamed = (kind: string, name: string): boolean =>
   /^[A-Z]/.test(kind) && (PLAIN_KINDS[kind]?.toLowerCase() === name || kindNamed(name) === kind);
 
-/** Without the boxes of that name; or else without the lines that have these words, and the boxes that say nothing else. */
-export function without(boxes: readonly Box[], written: string): readonly Box[] {
-  const whole = wholeBoxesNamed(boxes, written);
-  if (whole) return boxes.filter((one) => !whole.includes(one));
-  if (boxes.every((one) => linesSaying(one, written) === undefined)) return boxes;
-  return boxes.flatMap((one) => {
-    const lines: readonly Mark[] | undefined = linesSaying(one, written);
-    if (lines === undefined) return one;
-    const marks = one.marks.filter((mark) => !lines.includes(mark));
-    return one.layer === 'frame' || marks.some(({ type }) => type === 'text') ? { ...one, marks } : [];
-  });
-}
-
-function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | undefined {
+export function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | undefined {
   const boxes = all.filter(({ layer, marks }) => marks.some(({ type }) => layer !== 'card' || type === 'text'));
   const name = componentNamed(written) ?? plain(written);
   const [kind, own = kind] = name.replace(/^(pods?|deploy(ment)?|sts|statefulset)\//, '').split(/[/ ](?=[^/ ]+$)/);
@@ -83,7 +70,7 @@ function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | undefine
   return ways.map((way) => boxes.filter(way)).find(({ length }) => length > 0);
 }
 
-function linesSaying({ marks }: Box, written: string): TextMark[] | undefined {
+export function linesSaying({ marks }: Box, written: string): TextMark[] | undefined {
   const name = (componentNamed(written) ?? plain(written)).replace('/', ' ');
   const words = new RegExp(`(^|\\W)${name.replace(/[^\w ]/g, '\\$&')}(\\W|$)`, 'i');
   const lines = marks.filter((mark) => mark.type === 'text');
@@ -98,15 +85,20 @@ function linesSaying({ marks }: Box, written: string): TextMark[] | undefined {
   );
 }
 
+/** The smallest card of a box on which these lines stand. */
+export function cardBelow({ marks }: Box, lines: readonly TextMark[]): RectMark | undefined {
+  const { x, y } = centre(boundsOf(lines));
+  return marks
+    .filter((mark) => mark.type === 'rect')
+    .filter((mark) => mark.x < x && x < right(mark) && mark.y < y && y < bottom(mark))
+    .sort((one, other) => one.width * one.height - other.width * other.height)[0];
+}
+
 /** The smallest card in a box that has these words on it, or else the words themselves. */
 function partSaying(whole: Box, written: string): Box | undefined {
   const own = linesSaying(whole, written);
   if (own === undefined) return undefined;
-  const { x, y } = centre(boundsOf(own));
-  const [card] = whole.marks
-    .filter((mark) => mark.type === 'rect')
-    .filter((mark) => mark.x < x && x < right(mark) && mark.y < y && y < bottom(mark))
-    .sort((one, other) => one.width * one.height - other.width * other.height);
+  const card = cardBelow(whole, own);
   return { ...whole, marks: card ? [card] : own };
 }
 

@@ -26,8 +26,8 @@ export interface Sequence {
   /** The action that is under way, and when that began. */
   index: number;
   begunAt?: number;
-  /** Where its command runs, and how much had been printed there before. */
-  terminal?: { readonly id: string; readonly from: number; readonly command: string };
+  /** Where its command runs. */
+  terminal?: { readonly id: string; readonly command: string };
 }
 
 /**

@@ -16,8 +16,9 @@ const START: ReadonlySet<What> = new Set([
 ]);
 
 /**
- * What is installed in the cluster's own namespaces together with an autoscaler, such as its source of metrics. The story
- * is about the autoscaler, so the main steps leave out how the add-on's pods start, unless something goes wrong.
+ * What is installed in the cluster's own namespaces together with objects that need it, such as an autoscaler's
+ * source of metrics. The story is about those objects, so the main steps leave out how the add-on's pods start,
+ * unless something goes wrong.
  */
 export class AddOn {
   readonly writes: readonly Happening[];
@@ -28,9 +29,8 @@ export class AddOn {
   static among(writes: readonly Happening[], scene: StoryContext): AddOn | undefined {
     const own = writes.filter(({ object }) => object?.metadata.namespace && !isSystem(object.metadata.namespace));
     const others = writes.filter((write) => !own.includes(write));
-    const hasAutoscaler = own.some(({ object }) => object?.kind === 'HorizontalPodAutoscaler');
     const isInstalled = others.length > 1 && others.some(createsWorkload);
-    return hasAutoscaler && isInstalled && !own.some(createsWorkload) ? new AddOn(others, scene) : undefined;
+    return own.length > 0 && isInstalled && !own.some(createsWorkload) ? new AddOn(others, scene) : undefined;
   }
 
   private constructor(writes: readonly Happening[], scene: StoryContext) {

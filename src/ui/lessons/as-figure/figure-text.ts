@@ -1,8 +1,10 @@
 /** "Copy as a figure": the Markdown of a figure that leads to the picture on the screen. */
+
 import { dump, loadAll } from 'js-yaml';
 import type { ActionsOfRun } from '../../../lessons/format/calls.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { ADD_ONS } from '../../../model/figures/figure.ts';
+import { valuesOfField } from '../../../model/figures/parsed.ts';
 import type { Finding, Step } from '../../../model/steps/steps.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import { manifestOf } from '../../../scene/figure/add-ons.ts';
@@ -39,7 +41,7 @@ function ownOf(actions: readonly Action[], shownCommand?: string): { own: Action
     const installed = all.filter((object) => !objects.includes(object));
     for (const one of installed) install.add(addOns.get(identityOf(one)) as string);
     // The figure's users come in where those of the run did.
-    const isOnWorker = JSON.stringify(installed).includes('"kind-worker"');
+    const isOnWorker = valuesOfField(installed, 'kubernetes.io/hostname').includes('kind-worker');
     if (isOnWorker && install.delete('ingress-nginx')) install.add('ingress-nginx-on-worker');
     return objects.length === 0
       ? []

@@ -66,17 +66,12 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
   for (const flow of flows) {
     const { from, to } = flow;
     const pair = from === 'users' ? undefined : pairOf(reach, from, to);
-    const failure = flow.requests.at(-1)?.failure;
-    const isStopped = failure?.because === 'policy' || (failure?.because === 'no-name' && pair?.verdict === 'dns');
-    const verdict = !isStopped ? undefined : pair && isBlocked(pair) ? pair.verdict : 'in';
-    const opener = pair?.passage.ingress.allowedBy?.policy ?? pair?.passage.egress.allowedBy?.policy;
-    const fails = isStopped || failure !== undefined;
-    const open = opener ? TEXT.openedBy(opener) : TEXT.verdicts.open;
-    const words = verdict ? TEXT.verdicts[verdict] : fails ? TEXT.unanswered(to.pod === undefined) : open;
-    blocked += Number(isStopped);
+    const { outcome, words, isByPolicy } = resultOf(flow, pair);
+    if (isByPolicy) blocked++;
     const id = `${from === 'users' ? from : from.app.key}>${to.app.key}`;
-    addFlow(sheet, id, flow, wayOf(flow), fails ? Number((verdict ?? 'in') === 'in') : undefined);
-    sheet.add(`verdict/${id}`, labelOf(flow, words, fails ? 'bad' : 'good'), { label: pair?.why ?? words });
+    addFlow(sheet, id, flow, wayOf(flow), outcome);
+    const label = labelOf(flow, words, outcome === 'answered' ? 'good' : 'bad');
+    sheet.add(`verdict/${id}`, label, { label: pair?.why ?? words });
   }
   if (all.length > flows.length)
     sheet.add(
@@ -89,6 +84,27 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
     );
   const hasPolicies = blocked > 0 || sheet.state.keysOfKind('NetworkPolicy').length > 0;
   sheet.say(hasPolicies ? TEXT.leadFlows(flows.length - blocked, flows.length) : TEXT.leadFlowsWithoutPolicy);
+}
+
+type Outcome = 'answered' | 'failsAtCaller' | 'failsAtCallee';
+
+interface Result {
+  readonly outcome: Outcome;
+  readonly words: string;
+  readonly isByPolicy: boolean;
+}
+
+/** What has become of a flow's last request. `pair` is what the policies say of its two ends. */
+function resultOf({ to, requests }: Flow, pair: ReturnType<typeof pairOf>): Result {
+  const failure = requests.at(-1)?.failure;
+  if (failure === undefined) {
+    const opener = pair?.passage.ingress.allowedBy?.policy ?? pair?.passage.egress.allowedBy?.policy;
+    return { outcome: 'answered', words: opener ? TEXT.openedBy(opener) : TEXT.verdicts.open, isByPolicy: false };
+  }
+  const isByPolicy = failure.because === 'policy' || (failure.because === 'no-name' && pair?.verdict === 'dns');
+  if (!isByPolicy) return { outcome: 'failsAtCallee', words: TEXT.unanswered(to.pod === undefined), isByPolicy };
+  const verdict = pair && isBlocked(pair) ? pair.verdict : 'in';
+  return { outcome: verdict === 'in' ? 'failsAtCallee' : 'failsAtCaller', words: TEXT.verdicts[verdict], isByPolicy };
 }
 
 function addEnd(sheet: Sheet, end: End, area: Rect, hasNamespace: boolean): void {
@@ -129,21 +145,17 @@ function addEnd(sheet: Sheet, end: End, area: Rect, hasNamespace: boolean): void
   if (pod) addPod(sheet, pod, face, size, { id: `tile/${end.app.key}` });
 }
 
-/** `stop` is the share of the way at which its requests fail. */
-function addFlow(
-  sheet: Sheet,
-  id: string,
-  { from, requests }: Flow,
-  way: readonly Point[],
-  stop: number | undefined,
-): void {
+function addFlow(sheet: Sheet, id: string, { from, requests }: Flow, way: readonly Point[], outcome: Outcome): void {
   const colour = from === 'users' ? REQUEST : from.app.colour;
   const path = pathOf(way);
   const before = (distance: number): Point => pointAt(path, 1 - distance / path.length);
-  sheet.lines(`way/${id}`, [
-    stop !== 0 && pipe(way, stop ? BAD : colour),
-    arrow(stop === 0 ? [...way.slice(0, -1), before(8)] : [before(26), before(24)], stop === 0 ? OUTLINE : SOFT, 3),
-  ]);
-  sheet.add(`gate/${id}`, (stop === undefined ? tick : cross)(pointAt(path, stop ?? 1), 18), { layer: 'control' });
-  for (const request of stop === 0 ? [] : requests) sheet.bead(request, way, colour);
+  if (outcome === 'failsAtCaller') {
+    sheet.lines(`way/${id}`, [arrow([...way.slice(0, -1), before(8)], OUTLINE, 3)]);
+    sheet.add(`gate/${id}`, cross(pointAt(path, 0), 18), { layer: 'control' });
+    return;
+  }
+  const isAnswered = outcome === 'answered';
+  sheet.lines(`way/${id}`, [pipe(way, isAnswered ? colour : BAD), arrow([before(26), before(24)], SOFT, 3)]);
+  sheet.add(`gate/${id}`, (isAnswered ? tick : cross)(pointAt(path, 1), 18), { layer: 'control' });
+  for (const request of requests) sheet.bead(request, way, colour);
 }
