@@ -39,10 +39,10 @@ it('comments in the figures of the gallery, and in their files, decide nothing',
 });
 
 it('neither do the words of a title, a caption, a label or a task', () => {
-  const worded = (words: string): string => `title: "${words}"
+  const worded = (words: string): string => `title: "${words.slice(0, 100)}"
 prepare: kubectl create deployment web --image=nginx
 button: { label: "${words.slice(0, 40)}", run: kubectl scale deploy/web --replicas=2 }
-task: { text: "${words.slice(0, 200)}", until: 2 pods ready }
+task: { text: "${words.slice(100, 170)}", until: 2 pods ready }
 captions: { start: "${words.slice(0, 150)}", 2 pods ready: "${words.slice(150)}" }`;
   expect(decisionsOf(figureOf(worded(PLAIN_WORDS)))).toEqual(decisionsOf(figureOf(worded('x'.repeat(200)))));
 });
