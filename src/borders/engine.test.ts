@@ -121,7 +121,7 @@ describe('files of the model, the engine and the worker', () => {
     expect(circleIn(uses)).toEqual([]);
   });
 
-  it.each(['model', 'lessons'])('the folders of %s never import each other in a circle', (area) => {
+  it.each(['model', 'runs', 'lessons'])('the folders of %s never import each other in a circle', (area) => {
     const files = sourceFiles().filter((file) => isIn(file, area) && !isForTests(file));
     const sources = files.map((file) => [file, readSource(file)] as const);
     expect(folderCircle(sources, (path) => path.split('/', 2).join('/'))).toEqual([]);

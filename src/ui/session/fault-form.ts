@@ -33,7 +33,8 @@ function whatIs(what: Selection): readonly FaultKind['on'][] {
       return ['machine', 'sides'];
     case 'object': {
       const { kind } = splitKey(what.key);
-      return kind === 'Node' ? ['machine', 'sides'] : kind === 'Pod' ? ['pod'] : [];
+      if (kind === 'Node') return ['machine', 'sides'];
+      return kind === 'Pod' ? ['pod'] : [];
     }
     case 'component': {
       const component = componentOf(what.address);

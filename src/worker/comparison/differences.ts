@@ -177,7 +177,9 @@ const isRecord = (value: unknown): value is Record<string, unknown> => typeof va
 
 const isMap = (value: unknown): boolean => isRecord(value) && !Array.isArray(value);
 
-const shown = (value: unknown): string => {
-  const text = value === undefined ? '–' : typeof value === 'string' ? value : JSON.stringify(value);
-  return text.length > 60 ? `${text.slice(0, 59)}…` : text;
+const MOST_SHOWN = 60;
+
+const shown = (value: unknown = '–'): string => {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN - 1)}…` : text;
 };
