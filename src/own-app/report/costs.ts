@@ -20,7 +20,10 @@ export function costsOf(rows: readonly DrillRow[], survey: Survey, say: Namer): 
   const doubled = keysOf(rows.flatMap(({ causes }) => causes.filter(({ why }) => why === 'doubled')));
   const down = rows.flatMap((row) => row.down);
   const needed = down.filter(({ workload }) => !survey.unreached.includes(workload));
+  const blocked = rows.filter(({ unfinished }) => unfinished === 'blocked');
   const costs = [
+    // A drain that never ends is worse than an outage that does.
+    ...(needed.some(({ isLasting }) => isLasting) ? [] : unfinishedOf(blocked)),
     ...outagesOf(rows, needed, survey, say),
     ...minoritiesOf(rows, true, say),
     ...unfinishedOf(rows),

@@ -37,14 +37,14 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (fate === 'room') return 'room';
   if (fate === 'rules' || (why === 'all-pods-hit' && replicas > 1 && survey.fit.nodes === 1)) return 'pinned';
   const single = replicas === 1 ? obstacleTo(survey, workload) : undefined;
-  if (why === 'all-pods-hit')
-    return single ?? (replicas > 1 ? 'together' : survey.standings[workload].mayRunTwice ? 'single' : 'maybeState');
+  if (why === 'all-pods-hit' && replicas > 1) return 'together';
+  if (why === 'all-pods-hit') return single ?? (survey.standings[workload].mayRunTwice ? 'single' : 'maybeState');
   if (why === 'recreate') return single ?? 'recreate';
   // A DaemonSet replaces all of its pods at once only if it is told to.
   const isAgent = workload.startsWith('DaemonSet/') && survey.unreached.includes(workload);
   if (why === 'no-surge') return isAgent ? undefined : (single ?? 'surge');
-  if (why === 'stuck')
-    return fate === 'volume' ? (replicas > 1 ? 'tied' : 'sharing') : fate === 'attach' ? 'sharing' : 'stuck';
+  if (why === 'stuck' && fate === 'volume' && replicas > 1) return 'tied';
+  if (why === 'stuck') return fate === 'volume' || fate === 'attach' ? 'sharing' : 'stuck';
   return isDrop(cause) && !survey.standings[workload].isDatabase ? 'graceful' : undefined;
 }
 

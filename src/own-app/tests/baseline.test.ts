@@ -48,6 +48,11 @@ it.each([
   expect(await compared(SHOP, after)).toMatchObject(ended(1, said));
 });
 
+it('leads with a drain that never ends, although another workload was down for a while', async () => {
+  const { out } = await drilled(app('mail') + app('cart') + budget('cart', 1), { only: 'drain' });
+  expect(out).toMatch(/A drain +The drain has not finished/);
+});
+
 it('fails if a workload is scaled to zero, unless that is confirmed', async () => {
   const [before, after] = [1, 0].map((replicas) => app('web') + app('mail', { replicas })) as [string, string];
   const both = { only: 'rollout', workers: 1 };
