@@ -56,8 +56,8 @@ function readyPodsOf(state: ClusterState, workload: KubernetesObject): number {
 const firstOf = ([first = '*', ...more]: readonly string[]): string =>
   more.length === 0 ? first : `${first} +${more.length}`;
 
-/** By kind, in the order in which they are listed. Undefined: this object is not worth a row of its own. */
-export const SUMMARIES: Readonly<Record<string, (object: never, state: ClusterState) => Summary | undefined>> = {
+/** A few words on the status of an object, by its kind. An object without them is shown by its name alone. */
+const SUMMARIES: Readonly<Record<string, (object: never, state: ClusterState) => Summary | undefined>> = {
   Deployment: replicated,
   ReplicaSet: replicated,
   ReplicationController: replicated,

@@ -10,11 +10,19 @@ import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 
+const ROW_TYPES = {
+  owner: { hasPods: true, hasHeading: true },
+  'bare-pods': { hasPods: true, hasHeading: true },
+  /** A Service that leads to no row's pods. */
+  service: { hasPods: false, hasHeading: false },
+  /** The heading of a namespace. While it is folded, it holds the pods of all its rows. */
+  band: { hasPods: false, hasHeading: true },
+} as const;
+
 export interface Row {
   /** The key of its owner, if it has one. */
   readonly id: string;
-  /** A `band` is the heading of a namespace. While it is folded, it holds the pods of all its rows. */
-  readonly type: 'owner' | 'bare-pods' | 'service' | 'band';
+  readonly type: keyof typeof ROW_TYPES;
   readonly namespace: string;
   readonly isSystem: boolean;
   /** Its owner, its oldest bare pod or its Service. A band has that of its first row. */
@@ -109,4 +117,6 @@ export function rowWith({ apps }: Sheet, rows: readonly Row[], key: string): Row
 
 export const hasService = ({ services }: Row, key: string): boolean => services.some((one) => keyIn(one) === key);
 
-export const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
+export const hasPods = ({ type }: Row): boolean => ROW_TYPES[type].hasPods;
+
+export const canHaveHeading = ({ type }: Row): boolean => ROW_TYPES[type].hasHeading;

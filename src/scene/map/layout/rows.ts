@@ -6,7 +6,7 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Bar } from '../contents/bars.ts';
 import type { Chip } from '../contents/chips.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
-import { hasPods } from '../contents/rows.ts';
+import { canHaveHeading, hasPods } from '../contents/rows.ts';
 import { BAR_PITCH, endOf, flow, GAP, LINE, type Placed, RECORD, RECORD_PITCH, STEPPER } from '../measures.ts';
 import { placeRemarks } from './remarks.ts';
 import { chipSize, usualChips } from './shelf.ts';
@@ -126,54 +126,85 @@ interface RowRoom extends RowsRoom {
   readonly form: Form;
 }
 
+/** With cells so high, a row that has chips also has room for one line of its pods' records. */
+const CELLS_FOR_RECORDS = 72;
+/** A pipe without a line of its own runs this far below the top of the cells. */
+const THIN_BAR_OFFSET = 3;
+const BELOW_RECORDS = 2;
+
+/** Without a side for records, as on a phone, a row's heading and chips stand above its pipes and cells. */
 function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom): Omit<PlacedRow, 'remarks'> {
   const { side, span, y, form } = room;
-  const isThin = form === 'thin';
-  const { parts, way } = contents;
-  const hasHeading = parts.has('workloads') && row.type !== 'service';
   const isAbove = side.kind === 'none';
+  const hasHeading = contents.parts.has('workloads') && canHaveHeading(row);
   const inner = isAbove ? inset(span, GAP, 0) : side.inner;
-  const usual = isThin || !(hasHeading || parts.has('services')) ? [] : usualChips(contents, row);
-  const chips = form === 'lean' ? usual.filter(({ isBad }) => isBad) : usual;
+
+  const chips = hasHeading || contents.parts.has('services') ? chipsIn(form, contents, row) : [];
   const chipsFrom = (top: number): Placed<Chip>[] => flow(chips, { ...inner, y: top }, chipSize);
   const chipsHeight = chips.length > 0 ? endOf(chipsFrom(0), 0) + RECORD_PITCH - RECORD : 0;
-
   const titleAbove = hasHeading ? RECORD_PITCH : 0;
-  let barsEnd = y + (isAbove ? titleAbove + chipsHeight : 0);
-  const isOwnLine = (bar: Bar): boolean => !isThin || row.type === 'service' || way?.services[0] === bar.id;
-  const bars = row.bars.map((bar): PlacedBar => {
-    if (isOwnLine(bar)) barsEnd += BAR_PITCH;
-    return { ...bar, y: isOwnLine(bar) ? barsEnd - BAR_PITCH / 2 : barsEnd + 3, isThin: !isOwnLine(bar) };
-  });
+
+  const { bars, end: barsEnd } = placeBars(contents, row, form, isAbove ? y + titleAbove + chipsHeight : y);
   const cellsHeight = hasPods(row) ? room.cells : heightWithoutPods(contents, row, isAbove);
   const cells = rect(span.x, barsEnd, span.width, cellsHeight);
 
-  // In the API server, each Service has a record at the height of its pipe.
-  const hasServiceLines = side.kind === 'plane' && parts.has('services');
-  const titleY = hasServiceLines || (isThin && !isAbove) ? barsEnd : y;
-  const hasStatusLine = side.kind === 'gutter' && !isThin && hasPods(row);
-  const titleHeight = isAbove ? RECORD : isThin || !hasPods(row) ? cellsHeight : TITLE;
-  const title = rect(inner.x, titleY, inner.width, hasHeading ? titleHeight : 0);
-  const status = hasStatusLine ? rect(inner.x, bottom(title), inner.width, RECORD) : undefined;
-  const blockEnd = bottom(status ?? title);
-  const leastRecords = side.kind === 'plane' && hasHeading && hasPods(row) && chips.length > 0 && room.cells >= 72;
-  const end = Math.max(bottom(cells), isAbove ? 0 : blockEnd + chipsHeight + (leastRecords ? RECORD_PITCH : 0) + 2);
-  const left = isAbove ? span.x : side.x;
-  const lines = isAbove || isThin ? 0 : Math.floor((end - chipsHeight - blockEnd) / RECORD_PITCH);
-  // The chips follow the records closely, unless those take all lines.
-  const recordLines = Math.min(lines, chips.length > 0 ? Number(side.kind === 'plane') : lines);
-  const records = recordLines > 0 ? rect(inner.x, blockEnd, inner.width, recordLines * RECORD_PITCH) : undefined;
+  const { title, status } = placeTitle(contents, row, room, { inner, cells, hasHeading });
+  const titleEnd = bottom(status ?? title);
+  const keepsRecordLine =
+    side.kind === 'plane' && hasHeading && hasPods(row) && chips.length > 0 && room.cells >= CELLS_FOR_RECORDS;
+  const sideEnd = titleEnd + chipsHeight + (keepsRecordLine ? RECORD_PITCH : 0) + BELOW_RECORDS;
+  const end = isAbove ? bottom(cells) : Math.max(bottom(cells), sideEnd);
+
+  const freeLines = isAbove || form === 'thin' ? 0 : Math.floor((end - chipsHeight - titleEnd) / RECORD_PITCH);
+  // The chips follow the records closely, so above chips the records get one line at most.
+  const linesAboveChips = side.kind === 'plane' ? 1 : 0;
+  const recordsHeight = RECORD_PITCH * (chips.length > 0 ? Math.min(freeLines, linesAboveChips) : freeLines);
+  const records = recordsHeight > 0 ? rect(inner.x, titleEnd, inner.width, recordsHeight) : undefined;
   const stepper = hasStepper(sheet, contents, row) ? endOfLine(status ?? title, STEPPER) : undefined;
+  const left = isAbove ? span.x : side.x;
   return {
     ...row,
     area: rect(left, y, right(span) - left, end - y),
     bars,
     cells,
-    isThin,
+    isThin: form === 'thin',
     heading: hasHeading ? { title, status, records, stepper } : undefined,
-    chips: chipsFrom(isAbove ? y + titleAbove : blockEnd + recordLines * RECORD_PITCH + 2),
+    chips: chipsFrom(isAbove ? y + titleAbove : titleEnd + recordsHeight + BELOW_RECORDS),
     related: row.chips,
   };
+}
+
+function chipsIn(form: Form, contents: Contents, row: ShownRow): readonly Chip[] {
+  if (form === 'thin') return [];
+  return usualChips(contents, row).filter(({ isBad }) => isBad || form !== 'lean');
+}
+
+/** The pipes of a row's Services, one below the other from `top`. */
+function placeBars({ way }: Contents, row: ShownRow, form: Form, top: number): { bars: PlacedBar[]; end: number } {
+  let end = top;
+  const bars = row.bars.map((bar): PlacedBar => {
+    const isThin = form === 'thin' && row.type !== 'service' && way?.services[0] !== bar.id;
+    if (isThin) return { ...bar, y: end + THIN_BAR_OFFSET, isThin };
+    end += BAR_PITCH;
+    return { ...bar, y: end - BAR_PITCH / 2, isThin };
+  });
+  return { bars, end };
+}
+
+function placeTitle(
+  { parts }: Contents,
+  row: ShownRow,
+  { side, y, form }: RowRoom,
+  { inner, cells, hasHeading }: { readonly inner: Rect; readonly cells: Rect; readonly hasHeading: boolean },
+): Pick<Heading, 'title' | 'status'> {
+  const line = (top: number, height: number): Rect => rect(inner.x, top, inner.width, hasHeading ? height : 0);
+  if (side.kind === 'none') return { title: line(y, RECORD) };
+  if (form === 'thin') return { title: line(cells.y, cells.height) };
+  // In the API server, each Service has a record at the height of its pipe.
+  const top = side.kind === 'plane' && parts.has('services') ? cells.y : y;
+  if (!hasPods(row)) return { title: line(top, cells.height) };
+  const title = line(top, TITLE);
+  return { title, status: side.kind === 'gutter' ? rect(inner.x, bottom(title), inner.width, RECORD) : undefined };
 }
 
 function heightWithoutPods({ parts }: Contents, { type, folded }: ShownRow, isAbove: boolean): number {

@@ -1,41 +1,85 @@
 import type { Mirror } from '../../../client/mirror/mirror.ts';
-import type { ControllerRevision, Deployment, Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
+import type {
+  ControllerRevision,
+  CronJob,
+  Deployment,
+  Job,
+  Pod,
+  ReplicaSet,
+} from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { endOf } from '../../../model/api/workload-status.ts';
 import type { MachineView, ObjectRef } from '../../../model/cluster.ts';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { nodeHolding } from '../../../model/pods/why-pod-waits.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import { targetOf } from '../../../model/protocol/command-line.ts';
+import { patchLine, targetOf } from '../../../model/protocol/command-line.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { apiTime } from '../../../scene/kit/api-time.ts';
 import { LABELS } from '../actions/labels.ts';
 import type { Offer } from './choice.ts';
 import { largestFit } from './largest-fit.ts';
-import { workloadOffers } from './special-offers.ts';
 import { workloadOf } from './subject.ts';
 import { OFFERS as T } from './text.ts';
 
-/** What the details of an object offer, as it is now. */
+/** What can be done with an object as it is now. Its menu and its details both show these. */
 export function offersFor(key: string, mirror: Mirror): readonly Offer[] {
   const object = mirror.object(key);
   if (object === undefined) return [];
   const ref = refOf(key, object);
-  const own = workloadOffers(object, ref, mirror);
   switch (object.kind) {
     case 'Deployment':
       return [restart(ref, mirror.now), ...undo(ref, object as Deployment, mirror), remove(ref, T.deletesPods)];
+    case 'Job':
+    case 'CronJob':
+      return [...suspension(ref, object as Job | CronJob), removalOf(ref, object)];
+    case 'HorizontalPodAutoscaler':
+      return [...(mirror.object(METRICS_API) ? [] : [installMetricsServer()]), removalOf(ref, object)];
     case 'Node':
       return nodeOffers(ref, object, mirror);
     case 'Pod':
-      if (own.length > 0) return own;
+      if (nodeHolding(object as Pod, storeOf(mirror))) return [forcedRemoval(ref)];
       return [...askForLess(object as Pod, mirror), remove(ref, isMade(object) ? T.nextPod : T.noNextPod)];
   }
-  const { pods, isScaled, hasRollouts } = traitsOf(object.kind);
-  if (hasRollouts) return [restart(ref, mirror.now), ...undoRevision(ref, object, mirror), remove(ref, T.deletesPods)];
-  if (isScaled || pods === 'to-completion') return [...own, remove(ref, T.deletesPods)];
-  return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
+  if (!traitsOf(object.kind).hasRollouts) return [removalOf(ref, object)];
+  return [restart(ref, mirror.now), ...undoRevision(ref, object, mirror), remove(ref, T.deletesPods)];
 }
+
+function removalOf(ref: ObjectRef, object: KubernetesObject): Offer {
+  const { pods, isScaled } = traitsOf(object.kind);
+  if (isScaled || pods === 'to-completion') return remove(ref, T.deletesPods);
+  return remove(ref, isMade(object) ? T.madeAgain : undefined);
+}
+
+const forcedRemoval = (ref: ObjectRef): Offer => ({
+  id: 'force',
+  label: T.force,
+  effect: T.forces,
+  isDanger: true,
+  acts: [{ act: 'delete', ref, gracePeriodSeconds: 0 }],
+});
+
+function suspension(ref: ObjectRef, job: Job | CronJob): Offer[] {
+  if (job.kind === 'Job' && endOf(job)) return [];
+  const suspend = !job.spec.suspend;
+  const patch = { spec: { suspend } };
+  const line = patchLine(ref, 'strategic', patch);
+  const [label, effect] = suspend ? [T.suspend, T.suspends[job.kind]] : [T.resume, T.resumes];
+  return [{ id: 'suspend', label, effect, acts: [{ act: 'patch', ref, type: 'strategic', patch, line }] }];
+}
+
+const METRICS_API = 'APIService//v1beta1.metrics.k8s.io';
+
+const installMetricsServer = (): Offer => ({
+  id: 'install',
+  label: T.install,
+  effect: T.installs,
+  acts: [{ act: 'apply', text: metricsServer, title: 'metrics-server.yaml' }],
+});
 
 export function refOf(key: string, object: KubernetesObject): ObjectRef {
   const { kind, namespace, name } = splitKey(key);

@@ -1,4 +1,7 @@
-/** Everything that can be done with a selection. Its menus, its details and the search box all read this table. */
+/**
+ * Everything that the menus and the search box offer for a selection. An action on one kind of object belongs in
+ * offers.ts, so that the object's details show it too.
+ */
 import { componentOf } from '../../../model/machines/address.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
