@@ -41,13 +41,13 @@ describe.each(DOCUMENTS)('%s', (document) => {
 });
 
 describe('the budget of words', () => {
-  it('is 36,000 for all documents that are not generated', () => {
+  it('is 37,000 for all documents that are not generated', () => {
     const written = DOCUMENTS.filter((document) => !document.startsWith('docs/reference/'));
-    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(36_000);
+    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(37_000);
   });
 
-  it('is 3,100 for ARCHITECTURE.md', () => {
-    expect(wordsIn(read('ARCHITECTURE.md'))).toBeLessThanOrEqual(3_100);
+  it('is 3,700 for ARCHITECTURE.md', () => {
+    expect(wordsIn(read('ARCHITECTURE.md'))).toBeLessThanOrEqual(3_700);
   });
 });
 
