@@ -28,7 +28,7 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
   const empty = PICTURED_WORKERS.flatMap((workers) => {
     const cluster = createCluster({ seed: 1, version: CURRENT_VERSION, workers });
     return Object.entries(EMPTY).map(([name, stop]) => {
-      const lesson: Lesson = { lesson: 1, title: '', stops: [stop] };
+      const lesson: Lesson = { lesson: 2, title: '', stops: [stop] };
       return { name: `${name}-${workers}`, lesson, cluster };
     });
   });

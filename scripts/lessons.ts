@@ -34,7 +34,7 @@ async function checkSeedBySeed(paths: readonly string[], from: number, seeds: nu
       const text = readFileSync(path, 'utf8');
       const checking = { seeds: 1, skipped: nth - 1, examples: EXAMPLES, views: nth === 1 ? views : undefined };
       // Our own lessons have no warnings either.
-      const findings = findingsOf(text, { ...checking, isOwn: true }).filter(({ level }) => level !== 'note');
+      const findings = findingsOf(text, checking).filter(({ level }) => level !== 'note');
       if (nth === 1 && findings.length === 0)
         findings.push(...findingsInFairness(text, EXAMPLES, path.endsWith('-lab.yaml')));
       return findings.map((finding) => reportOf(path, finding));

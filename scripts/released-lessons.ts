@@ -1,4 +1,5 @@
 /** Reads and writes the released texts of the lessons, which src/released/lessons/released-texts.ts describes. */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
@@ -7,6 +8,7 @@ import type { Lesson } from '../src/lessons/format/lesson.ts';
 import { sentencesOf, translated } from '../src/lessons/format/overlay.ts';
 import { signatureOf } from '../src/lessons/homework/homework.ts';
 import type { ReleasedText } from '../src/released/lessons/released-texts.ts';
+import { upgraded } from '../src/released/lessons/upgrade.ts';
 import type { Translation } from '../src/words/catalogue.ts';
 
 const FOLDER = 'src/released/lessons/texts';
@@ -27,10 +29,15 @@ export const releases = (): Release[] => JSON.parse(readFileSync(RELEASES, 'utf8
 
 export const releasedIds = (): string[] => readdirSync(FOLDER).map((file) => basename(file, '.json'));
 
-export function releasedTextsOf(id: string): ReleasedText[] {
+/** As they are in their file. */
+export function storedTextsOf(id: string): ReleasedText[] {
   const path = `${FOLDER}/${id}.json`;
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : [];
 }
+
+/** In today's format. */
+export const releasedTextsOf = (id: string): ReleasedText[] =>
+  storedTextsOf(id).map((text) => ({ ...text, lesson: upgraded(text.lesson) }));
 
 export const digestOf = ({ lesson, phrases, signatures }: ReleasedText): string =>
   createHash('sha256')
@@ -54,7 +61,7 @@ export function releasedTextOf(release: string, lesson: Lesson, translations: re
 export function keepRelease(name: string, version: string, texts: ReadonlyMap<string, ReleasedText>): string[] {
   const added: string[] = [];
   for (const [id, text] of texts) {
-    const kept = releasedTextsOf(id);
+    const kept = storedTextsOf(id);
     if (kept.slice(-1).map(digestOf).includes(digestOf(text))) continue;
     // With a line for each text, a release only adds lines.
     const lines = [...kept, text].map((one) => JSON.stringify(one));

@@ -31,7 +31,7 @@ export const CI: readonly string[] = [
   'src/ui/lessons/player/source.test.ts',
   'src/lessons/grade/',
   'src/lessons/review/',
-  'src/released/lessons/old-rules.test.ts',
+  'src/released/lessons/hand-ins.test.ts',
   // These parse every source file.
   'src/borders/',
   // Many seeds, or random inputs.

@@ -113,7 +113,7 @@ for (const { source, blocks } of PAGES) {
   const calls = callsIn(joined('sh', 'run'));
   const isChecked = ({ marks }: Block): boolean =>
     calls.some(([name, file]) => name === 'check' && file === marks.file);
-  for (const lesson of marked('yaml').filter((block) => /^lesson: 1$/m.test(block.text) && !isChecked(block)))
+  for (const lesson of marked('yaml').filter((block) => /^lesson: 2$/m.test(block.text) && !isChecked(block)))
     it(`${source}: the lesson “${/^title: (.*)/m.exec(lesson.text)?.[1]}” has no mistakes`, () =>
       expectToRun([['check', 'lesson.yaml']], { 'lesson.yaml': lesson.text }));
   if (joined('repository')) Object.assign(files, REPOSITORY);

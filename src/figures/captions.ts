@@ -1,8 +1,9 @@
 /** Decides which of the author's captions is true now, if any. docs/authors/writing-figures.md has the rules. */
+
 import { firstValueOf, isPlayable, listOfValues } from '../model/figures/controls.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import type { Condition, Conditions } from '../model/steps/conditions.ts';
-import { isTriedInCopy } from '../runs/steps/probes.ts';
+import { isTriedInCopy } from '../model/steps/conditions.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import { variablesOf, withValue } from './controls/values.ts';
 

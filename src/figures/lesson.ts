@@ -105,7 +105,7 @@ export function lessonOf(figure: Figure): Lesson {
     { name: 'let', let: namesFor(figure, run, moves, until, counter, captions, task, view, figure.look) },
     ...stopsOf(run ?? [], 'run'),
   ];
-  return { lesson: 1, title, cluster, files, stops };
+  return { lesson: 2, title, cluster, files, stops };
 }
 
 export const isBeforeFirstFrame = ({ name }: Stop): boolean => !name.startsWith('run[');

@@ -21,7 +21,7 @@ import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { extrasOfOlderFigure } from '../released/figures/extras.ts';
-import { withStepsCounted } from '../released/lessons/old-rules/lessons.ts';
+import { withStepsCounted } from '../released/lessons/upgrade.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { asArchitecture, ofArchitecture } from './architecture.ts';
@@ -224,7 +224,7 @@ function* ofActs(figure: Figure): Generator<Complaint> {
   const { cluster, sliders } = figure;
   const check = (lesson: object): string | undefined => {
     const filled = sliders.reduce((own, slider) => withValue(own, variablesOf(figure, slider), slider.to), lesson);
-    const read = readLesson(JSON.stringify({ lesson: 1, title: '-', stops: [{ name: '-' }], ...filled }));
+    const read = readLesson(JSON.stringify({ lesson: 2, title: '-', stops: [{ name: '-' }], ...filled }));
     return 'mistakes' in read ? read.mistakes[0]?.what : undefined;
   };
   const ofCluster = check({ cluster });

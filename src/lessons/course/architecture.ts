@@ -160,5 +160,5 @@ export function lessonOfDemo({ told, steps }: Demo, chosen?: ArchitecturePart): 
   const stop = { name: TEXT.title, choices: chosen && { [CHOSEN_PART]: chosen } };
   const first = { ...stop, view: 'architecture', prepare: SET_UP, show: told };
   const stops = [first, ...steps.map((step) => ({ ...stop, ...step }))];
-  return { lesson: 1, title: TEXT.title, cluster: CLUSTER, stops };
+  return { lesson: 2, title: TEXT.title, cluster: CLUSTER, stops };
 }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: When a node dies
 description: Put a small web app on a cluster, cut the power to a node, and see who notices.

@@ -9,7 +9,7 @@ import { stepOf, waysOf } from './steps-of-run.ts';
 import { findingsOf } from './variables.ts';
 
 const isValid = (part: object): boolean =>
-  'lesson' in readLesson(JSON.stringify({ lesson: 1, title: 'x', stops: [{ name: 'x' }], ...part }));
+  'lesson' in readLesson(JSON.stringify({ lesson: 2, title: 'x', stops: [{ name: 'x' }], ...part }));
 
 export function actionsOf(run: Run): ActionsOfRun {
   const actions = doneIn(run).flatMap((one): ActionsOfRun['actions'] => {

@@ -114,7 +114,7 @@ function groupsOf(done: Done): [Command | OtherAct, ...OtherAct[]][] {
 }
 
 const isValid = (part: object): boolean =>
-  'lesson' in readLesson(JSON.stringify({ lesson: 1, title: 'x', stops: [{ name: 'x' }], ...part }));
+  'lesson' in readLesson(JSON.stringify({ lesson: 2, title: 'x', stops: [{ name: 'x' }], ...part }));
 
 class Drafter {
   readonly stops: DraftedStop[] = [];

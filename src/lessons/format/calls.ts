@@ -268,6 +268,7 @@ export interface Doubt {
     | 'builds-on'
     | 'imitated'
     | 'misnamed'
+    | 'unlisted'
     | 'wrong-fix'
     | 'wrong-work';
   readonly stop: number;

@@ -14,10 +14,11 @@ export const MARKING_RULES = 4;
 export const CHECKED_SEEDS = 10;
 
 export interface Lesson {
-  readonly lesson: 1;
+  /** src/released/lessons/upgrade.ts turns the files of format 1 into this one. */
+  readonly lesson: 2;
   /** Raised when its stops are rewritten, so that a place that was saved in the old ones opens in their text. */
   readonly revision?: number;
-  /** The oldest rules by which its hand-ins are marked. The files of earlier releases lack it. */
+  /** The oldest rules by which its hand-ins are marked. */
   readonly rules?: number;
   /** Reading the file hands it down to each task and goal. */
   readonly marking?: 'strict';
@@ -64,6 +65,11 @@ export interface CookLines {
   readonly defeat?: string;
 }
 
+export type Passage = 'intro' | 'say';
+
+/** The name of an object or a node, the tag of an image, a number of pods, or `nodes`, `placement` or `requests`. */
+export type Assumption = string | number;
+
 export interface Stop extends Aids {
   readonly name: string;
   readonly prepare?: readonly Step[];
@@ -74,6 +80,8 @@ export interface Stop extends Aids {
   /** What has to hold for `intro` to be true, and for `say`. */
   readonly introIf?: Conditions;
   readonly sayIf?: Conditions;
+  /** What its sentences take for granted: those before and beside the work, and those after it. */
+  readonly assumes?: Readonly<Partial<Record<Passage, readonly Assumption[]>>>;
   /** Lines that Present mode shows in the picture's place, below the stop's name. */
   readonly bullets?: readonly string[];
   /** How the same thing is done in Docker. */
@@ -120,6 +128,8 @@ export interface Stop extends Aids {
   readonly tasks?: readonly Task[];
   /** The files that the reader can edit beside the tasks. */
   readonly edit?: string | readonly string[];
+  /** Further files of the lesson that the reader gets, also in homework. */
+  readonly files?: readonly string[];
   /** The command line that the button "Send a request" runs. */
   readonly request?: string;
   /** Beside tasks, the picture shows only these objects from here on: `Kind`, `Kind/name` or `all`. */
@@ -142,8 +152,12 @@ export interface Marked {
   readonly guessesChanges?: true;
 }
 
+/** The names and values of an exercise that its reader has been given. Finding any other may be part of the work. */
+export type Told = 'all' | readonly (string | number)[];
+
 export interface Task extends Marked, Aids {
   readonly text: string;
+  readonly told?: Told;
   /** The task is done once this holds, however the reader got there. */
   readonly until: Conditions;
   /** It counts only once the task before it is done. Other tasks can be done in any order. */
@@ -152,7 +166,11 @@ export interface Task extends Marked, Aids {
   readonly showsAnswer?: boolean;
   /** False where the outline of what the solution adds would give a puzzle away. */
   readonly target?: boolean;
+  /** False if it is done in the terminal although its stop has controls, or the ids of the controls that it needs. */
+  readonly touch?: boolean | readonly string[];
   readonly hints?: readonly Hint[];
+  /** Files of the lesson that its hints need. Homework leaves them out, like those that its solution uses. */
+  readonly files?: readonly string[];
   readonly solution: readonly Step[];
   /** Its weight in a score; 1 if it is left out. */
   readonly points?: number;
@@ -250,8 +268,9 @@ export interface Goal extends Marked {
   readonly text: string;
   /** Without it, the goal is that the users' requests are answered. */
   readonly until?: Conditions;
-  /** The requests of scripts have to be answered as well. Only src/released/lessons/old-rules/ sets it. */
-  readonly legacy?: boolean;
+  /** Without `until`, the requests of scripts have to be answered as well. */
+  readonly countsScripts?: boolean;
+  readonly told?: 'all';
   readonly seconds?: number;
   readonly also?: Conditions;
   readonly unmet?: string;

@@ -47,11 +47,11 @@ export function scoreOf(tasks: readonly Task[], marks: readonly TaskMark[]): { e
 export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
   stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;
 
-/** A task of a step with controls is done in the picture, unless it names a command, or its solution needs a file. */
-export function isForPicture(stop: Stop, { text, example = stop.example, solution }: Task): boolean {
+/** A task of a step with controls is done in the picture, unless it says otherwise, or it needs a command or a file. */
+export function isForPicture(stop: Stop, { touch, example = stop.example, solution }: Task): boolean {
   const needsFile = (step: Step): boolean =>
     typeof step === 'string' ? editedIn(stop).some((name) => step.includes(name)) : 'write' in step || 'apply' in step;
-  const isTyped = example !== undefined || /kubectl|Ctrl-C/.test(text) || solution.includes(stop.request ?? '');
+  const isTyped = touch === false || example !== undefined || solution.includes(stop.request ?? '');
   return Boolean(stop.touch) && !isTyped && solution.length > 0 && !solution.some(needsFile);
 }
 

@@ -7,7 +7,7 @@ import { lessonOf } from '../homework/test-example.ts';
 import { gradeOf } from './grade.ts';
 import { Student } from './test-student.ts';
 
-const lesson = lessonOf(`lesson: 1
+const lesson = lessonOf(`lesson: 2
 title: Plugs
 cluster: { workers: 1 }
 stops:
@@ -68,7 +68,7 @@ it('a prediction from before a restart counts, and the CSV has it with the stude
 });
 
 it('a student who goes back earns the skipped task, and keeps a later one that no longer works', () => {
-  const pods = lessonOf(`lesson: 1
+  const pods = lessonOf(`lesson: 2
 title: Pods
 cluster: { workers: 1 }
 stops:
@@ -117,7 +117,7 @@ it('each student gets a sheet, with the solutions only on request, and nothing i
 });
 
 it('a sheet says what a failed task expected and what was found', () => {
-  const shop = lessonOf(`lesson: 1
+  const shop = lessonOf(`lesson: 2
 title: Shop
 cluster: { workers: 1 }
 stops:
@@ -147,7 +147,7 @@ stops:
 
 it('a sheet names a wrong targetPort, the table a mistake that costs twice, and `k` is kubectl', () => {
   const ready = '{ pods: app=web, are: ready, count: 3 }';
-  const shop = lessonOf(`lesson: 1
+  const shop = lessonOf(`lesson: 2
 title: Shop
 cluster: { workers: 2 }
 stops:
@@ -180,7 +180,7 @@ it('a teacher’s marks and comments count in the CSV and on the sheet', () => {
 });
 
 it('neither the CSV nor a feedback sheet shows a variable', () => {
-  const varied = lessonOf(`lesson: 1
+  const varied = lessonOf(`lesson: 2
 title: Names
 vary: { app: [books, games] }
 stops:

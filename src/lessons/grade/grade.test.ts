@@ -83,7 +83,7 @@ it('a file that only the solution uses is not there in the replay either', () =>
 });
 
 it('the actions of a stop cannot be skipped, and a lesson that varies is marked with the seed of the student', () => {
-  const varied = lessonOf(`lesson: 1
+  const varied = lessonOf(`lesson: 2
 title: Varied
 cluster: { workers: 1 }
 vary: { app: [shop, blog, wiki, chat] }
@@ -208,7 +208,7 @@ it("marks an operator by what the student's own code did, and the saved run play
   };
   const homework = lessonOf(
     JSON.stringify({
-      lesson: 1,
+      lesson: 2,
       title: 'An operator',
       cluster: { workers: 1 },
       files: { 'code.yaml': readFileSync('src/model/operator.yaml', 'utf8').replace('parent.spec.replicas', '1') },

@@ -7,8 +7,7 @@ import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../
 import { writeFileAct } from '../../model/laptop.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
-import { possibleRulesOf, underRules } from '../../released/lessons/old-rules/hand-ins.ts';
-import { withFormerStarts } from '../../released/lessons/old-rules/starts.ts';
+import { possibleRulesOf, underRules } from '../../released/lessons/hand-ins.ts';
 import { History } from '../../runs/history/history.ts';
 import { runOf } from '../../runs/saving/run-of.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
@@ -23,11 +22,13 @@ import {
   type StudentInput,
   TOUCHES,
 } from '../format/homework.ts';
-import { type Lesson, MARKING_RULES, type Stop } from '../format/lesson.ts';
+import type { Lesson, Stop } from '../format/lesson.ts';
+import { solutionsOf, studentFilesOf } from '../format/named-files.ts';
+import { textsIn } from '../format/references.ts';
 import { editedIn, filesAt } from '../format/stop-files.ts';
 import type { TaskMark } from '../format/tasks.ts';
 import { variablesOf } from '../format/variation.ts';
-import { studentFilesOf, withoutSolutions } from '../homework/homework.ts';
+import { withoutSolutions } from '../homework/homework.ts';
 import { streakOf } from '../mark/goals.ts';
 import { exercisesOf, followInvariants, withFindingsOf } from '../mark/invariants.ts';
 import { tickTasks } from '../mark/tasks.ts';
@@ -43,15 +44,19 @@ const MOST_VERSIONS = 20;
 /** A student may move on while the last command is still taking effect. */
 const GRACE_MS = 60_000;
 const CLOSE_LOOK_MS = 250;
+const DONE_LOOK_MS = 60_000;
+
 /** Right after an input things change quickly, and a condition may hold only for a moment. */
-const lookEveryMs = (sinceInput: number): number => (sinceInput < 10_000 ? 400 : sinceInput < 60_000 ? 2_000 : 10_000);
+function lookEveryMs(sinceInputMs: number): number {
+  if (sinceInputMs < 10_000) return 400;
+  return sinceInputMs < 60_000 ? 2_000 : 10_000;
+}
 
 /** Only marking has a limit on its work. A run that is shown is whole, because a student goes on from its end. */
 export function gradeOf(question: GradeQuestion, allowance: Allowance = { limit: USUAL_LIMIT }): Grade {
   const { lesson, work, withRun } = question;
   const possible = possibleRulesOf(work, lesson).slice(0, withRun ? 1 : undefined);
-  const startedUnder = (rules: number): Lesson => (rules < MARKING_RULES ? withFormerStarts(lesson) : lesson);
-  const readings = possible.map((rules) => ({ rules, lesson: underRules(startedUnder(rules), rules) }));
+  const readings = possible.map((rules) => ({ rules, lesson: underRules(lesson, rules) }));
   // Most lessons are read alike by several releases, and one replay does for those.
   const texts = readings.map((one) => JSON.stringify(one.lesson));
   const grades = readings
@@ -123,7 +128,7 @@ function replayOf(
 
 /** The generated names in the student's commands that the replay has given to nothing. */
 function namesNotMade(cluster: SimulatedCluster, { names, stops }: HandIn): string[] {
-  const typed = JSON.stringify(stops);
+  const typed = textsIn(stops).join('\n');
   const made = new Set<string>();
   for (let choice = cluster.kernel.choices.last; choice; choice = choice.previous) made.add(choice.key);
   return Object.entries(names)
@@ -198,7 +203,8 @@ class Replay {
     const passTo = (target: number): void => {
       while (host.cluster.now < target && !this.isTooLong) {
         const { now } = host.cluster;
-        const step = marker.isDone ? 60_000 : isClose ? CLOSE_LOOK_MS : lookEveryMs(now - lastInput);
+        const whileOpen = isClose ? CLOSE_LOOK_MS : lookEveryMs(now - lastInput);
+        const step = marker.isDone ? DONE_LOOK_MS : whileOpen;
         host.advanceTo(Math.min(target, now + step), () => ++this.messages > MOST_MESSAGES);
         this.workedMs += host.cluster.now - now;
         marker.look(host.cluster, isClose || host.cluster.now >= target);
@@ -284,11 +290,11 @@ class Marker {
 }
 
 /** The use of a picture's control. The faults that the lesson has `given` are ended that way only if its solution does so. */
-function touchOf(act: Act, { touch, tasks = [], goal }: Stop, given: readonly string[]): Act | undefined {
-  if (!touch || !TOUCHES.includes(act?.act)) return undefined;
+function touchOf(act: Act, stop: Stop, given: readonly string[]): Act | undefined {
+  if (!stop.touch || !TOUCHES.includes(act?.act)) return undefined;
   if (act.act !== 'heal' || (act.id !== undefined && !given.includes(act.id))) return act;
   // The student's own page has no solutions.
-  const steps = [...tasks, goal].flatMap((one) => one?.solution ?? []);
+  const steps = solutionsOf(stop);
   return steps.length === 0 || steps.some((step) => typeof step === 'object' && 'heal' in step) ? act : undefined;
 }
 

@@ -8,7 +8,7 @@ import { lessonOf } from '../homework/test-example.ts';
 import { gradeOf } from './grade.ts';
 import { Student } from './test-student.ts';
 
-const lesson = lessonOf(`lesson: 1
+const lesson = lessonOf(`lesson: 2
 title: Marks
 cluster: { workers: 1 }
 stops:

@@ -3,6 +3,7 @@
 import type { Condition, Range, Where } from '../../model/steps/conditions.ts';
 import type { Check } from '../format/calls.ts';
 import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
+import { fieldWordsOf } from './field-words.ts';
 import { TEXT } from './homework-text.ts';
 
 export interface CheckLine {
@@ -15,7 +16,6 @@ export interface CheckLine {
 const WORDS = TEXT.checks;
 const COUNTED = ['restarts', 'endpoints', 'reaches', 'connects', 'logs', 'output', 'running', 'stoppedApps'] as const;
 const YES_OR_NO = ['ran', 'succeeds', 'can', 'canBeyond', 'file'] as const;
-const ON_THE_WAY = /^(spec|status|metadata|template|containers|ports|resources|data|\d+|\*)$/;
 
 /** A field in the words that a task would use: `spec.containers.0.resources.limits.memory` is "memory limit". */
 function fieldInWords(path: string): string {
@@ -23,10 +23,7 @@ function fieldInWords(path: string): string {
   const [, group, name = ''] =
     /(?:^|\.)(limits|requests|labels|selector|env|data)\.(.+?)(?:\.value)?$/.exec(path) ?? [];
   if (group) return WORDS.named[group as keyof typeof WORDS.named](name);
-  const words = path
-    .split('.')
-    .filter((part) => !ON_THE_WAY.test(part))
-    .join(' ');
+  const words = fieldWordsOf(path);
   return (
     state ?? (Object.hasOwn(WORDS.fields, words) ? WORDS.fields[words as keyof typeof WORDS.fields] : words || path)
   );
@@ -54,18 +51,16 @@ export function lineOf({ condition, field, wanted, isMet, count, instead, failur
   const isYesOrNo =
     (wanted === '1..' || wanted === 0) &&
     (condition.objects?.includes('/') || condition.any || condition.not || YES_OR_NO.some((name) => name in condition));
-  const found = count < 0 ? WORDS.untried : isYesOrNo ? yesOrNo(count > 0) : String(count);
-  return {
+  const counted = isYesOrNo ? yesOrNo(count > 0) : String(count);
+  const found = count < 0 ? WORDS.untried : counted;
+  const line = {
     isMet,
     subject: [subjectOf(condition), ...limitsOf(condition)].join(' '),
     expected: isYesOrNo ? yesOrNo(wanted !== 0) : rangeOf(wanted),
-    found:
-      instead === undefined
-        ? found
-        : wanted === 0 && condition.pods
-          ? `${found} (${instead})`
-          : WORDS.instead(found, instead),
   };
+  if (instead === undefined) return { ...line, found };
+  const areInTheWay = wanted === 0 && condition.pods;
+  return { ...line, found: areInTheWay ? `${found} (${instead})` : WORDS.instead(found, instead) };
 }
 
 function subjectOf(condition: Condition): string {

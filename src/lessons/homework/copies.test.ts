@@ -9,7 +9,7 @@ const CLUMSY = ['kubeclt run a', 'kubectl run a --img nginx', 'kubectl lable pod
 const TIMES = [4_211, 9_873, 21_040];
 const OTHER_TIMES = [5_120, 8_004, 30_777];
 const lesson: Lesson = {
-  lesson: 1,
+  lesson: 2,
   title: 'Lab',
   vary: { app: ['a', 'b'] },
   stops: [{ name: 'One', tasks: [{ text: 'Do it.', until: [], solution: SOLUTION }] }],

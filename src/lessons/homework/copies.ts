@@ -3,7 +3,7 @@
 import { filled } from '../../model/steps/steps.ts';
 import type { HandIn } from '../format/homework.ts';
 import type { Lesson } from '../format/lesson.ts';
-import { textsIn } from '../format/named-files.ts';
+import { textsIn } from '../format/references.ts';
 import { variablesOf } from '../format/variation.ts';
 
 export type Likeness = 'sameKeys' | 'sameTimes' | 'sameSeed' | 'sameCommands';

@@ -1,7 +1,7 @@
 /** The table of marks, for the page and for `kube-orrery grade`. */
 
 import { filled, type Names } from '../../model/steps/steps.ts';
-import { RELEASES } from '../../released/lessons/old-rules/hand-ins.ts';
+import { RELEASES } from '../../released/lessons/hand-ins.ts';
 import type { Check, Grade } from '../format/calls.ts';
 import {
   type Choice,

@@ -16,6 +16,7 @@ import {
   TOUCHES,
 } from '../format/homework.ts';
 import { MARKING_RULES } from '../format/lesson.ts';
+import { textsIn } from '../format/references.ts';
 import { TEXT } from './homework-text.ts';
 
 export const MAX_HAND_IN_BYTES = 8_000_000;
@@ -45,7 +46,7 @@ export function handInOf(
     const inputs = run.inputs.filter(isOwn).flatMap((one) => inputOf(one, one.at - at) ?? []);
     return { ...(stop.question && { answer: answers[i], answerText }), ms: end - at, inputs };
   });
-  const typed = JSON.stringify(stops);
+  const typed = textsIn(stops).join('\n');
   const names = namesIn(run.choices, (suffix) => typed.includes(suffix));
   const seed = run.options.seed ?? 1;
   return { format: 'orrery-hand-in', version: 1, rules: MARKING_RULES, student, ...more, of, seed, stops, names };
@@ -66,7 +67,8 @@ export function beforeGoingTo(work: HandIn, index: number): HandIn {
   const { stops, versions = [] } = work;
   const inputsIn = (some: readonly StopWork[] = []): string =>
     JSON.stringify(some.flatMap(({ inputs = [] }) => inputs));
-  const isSafe = inputsIn(stops.slice(index + 1)) === '[]' || inputsIn(stops) === inputsIn(versions.at(-1));
+  const hasLaterWork = stops.slice(index + 1).some(({ inputs = [] }) => inputs.length > 0);
+  const isSafe = !hasLaterWork || inputsIn(stops) === inputsIn(versions.at(-1));
   return isSafe ? work : { ...work, versions: [...versions, stops] };
 }
 

@@ -23,7 +23,7 @@ it('no built-in lesson has a solution, a hint or a right answer left as homework
   }
 });
 
-it('a condition stays only if it says no more than its task, and what only a solution uses is left out', () => {
+it('a condition stays only if its task has told all of it, and what only a solution uses is left out', () => {
   const text = COMPLETE_EXAMPLE.replace('files:', 'files:\n  fixed.yaml: "kind: Secret"')
     .replace('- kubectl set selector service shop app=shop', '- kubectl apply -f fixed.yaml -l $culprit')
     .replace('    intro: A colleague', '    let: { culprit: { objects: Service/shop, take: spec.selector.app } }\n$&');
@@ -34,7 +34,7 @@ it('a condition stays only if it says no more than its task, and what only a sol
   expect(JSON.stringify(homeworkOf(lessonOf(text), 'tasks'))).toContain('NodePort');
 });
 
-const FIX = `lesson: 1
+const FIX = `lesson: 2
 title: Fix it
 files: { broken-web.yaml: 'image: ngnix', web.yaml: 'image: SOLVED' }
 stops:
@@ -45,35 +45,11 @@ stops:
 `;
 const filesWith = (text: string): string[] => Object.keys(homeworkOf(lessonOf(text)).lesson.files ?? {});
 
-it.each(['broken-web.yaml', 'web.yaml.bak', 'my.web.yaml', 'old_web.yaml', '/tmp/web.yaml', 'http://a/web.yaml'])(
-  "a solution's file stays out of homework that names %s",
-  (name) => {
-    expect(filesWith(FIX.replace('INTRO', `See ${name}.`))).toEqual(['broken-web.yaml']);
-    expect(filesWith(FIX.replace('INTRO', `A.\n    prepare: [echo ${name}]`))).toEqual(['broken-web.yaml']);
-  },
-);
-
-it.each(['web.yaml.', '`web.yaml`', './web.yaml', '~/web.yaml', '--filename=web.yaml'])('%s names the file', (name) => {
-  expect(filesWith(FIX.replace('INTRO', `See ${name}`))).toEqual(['broken-web.yaml', 'web.yaml']);
-});
-
-it.each([
-  ['Please fix the pod.', false],
-  ['Look at the Deployment `fix`.', false],
-  ['A.\n    prepare: [kubectl create namespace fix, echo fix]', false],
-  ['Run `kubectl apply -f fix`.', true],
-  ['Read the file `fix`.', true],
-  ['Read ~/fix.', true],
-  ['A.\n    prepare: [kubectl create configmap c --from-file=fix]', true],
-])("a solution's file that is named like a word: %s", (intro, isGiven) => {
-  const lesson = FIX.replaceAll(' web.yaml', ' fix').replace('INTRO', intro);
-  expect(filesWith(lesson)).toEqual(['broken-web.yaml', ...(isGiven ? ['fix'] : [])]);
-});
-
-it('a word hands out a file that no solution uses only if it is written as code', () => {
-  const lesson = FIX.replace('files: {', 'files: { answers: SOLVED,');
-  expect(filesWith(lesson.replace('INTRO', 'Find the answers.'))).not.toContain('answers');
-  expect(filesWith(lesson.replace('INTRO', 'Fill in `answers`.'))).toContain('answers');
+it('a student gets the files that a stop lists, and none that only a task or a solution needs', () => {
+  expect(filesWith(FIX.replace('INTRO', 'See web.yaml.'))).toEqual(['broken-web.yaml']);
+  expect(filesWith(FIX.replace('until:', 'files: [web.yaml], until:'))).toEqual(['broken-web.yaml']);
+  expect(filesWith(FIX.replace('INTRO', 'A.\n    files: [web.yaml]'))).toEqual(['broken-web.yaml', 'web.yaml']);
+  expect(() => filesWith(FIX.replace('INTRO', 'A.\n    files: [other.yaml]'))).toThrow('no file named "other.yaml"');
 });
 
 it('a comment in a command hands out no file', () => {
@@ -81,12 +57,6 @@ it('a comment in a command hands out no file', () => {
     'broken-web.yaml',
   ]);
   expect(filesWith(FIX.replace('INTRO', `A.\n    prepare: ["echo 'a #1'; cat web.yaml"]`))).toContain('web.yaml');
-});
-
-it("the name of a step, or a later step's text, hands out no file", () => {
-  expect(filesWith(`${FIX}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
-    'broken-web.yaml',
-  ]);
 });
 
 it('the teacher is told when a later step plays a solution', () => {
@@ -105,15 +75,6 @@ it('values of `vary` that only a solution uses are left out, and the others are 
   expect(readHomework(JSON.stringify(homework))).toEqual(homework);
   for (let seed = 0; seed < 20; seed++)
     expect(variablesOf(homework.lesson, seed)).toEqual({ ...variablesOf(lesson, seed), fix: 0, good: 0 });
-});
-
-it('a condition is withheld if its field says where to look', () => {
-  const until = '{ objects: Pod, where: { spec.containers.0.readinessProbe: { exists: true } } }';
-  const isHidden = (intro: string): boolean => {
-    const { lesson } = homeworkOf(lessonOf(FIX.replace('{ pods: all, are: ready }', until).replace('INTRO', intro)));
-    return isWithheld(lesson.stops[0]?.tasks?.[0]?.until);
-  };
-  expect(['It gets requests too early.', 'Add a `readinessProbe`.'].map(isHidden)).toEqual([true, false]);
 });
 
 it('what is no homework is called so', () => {

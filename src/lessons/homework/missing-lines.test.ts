@@ -7,7 +7,7 @@ import { Watch } from '../../runs/steps/watch.ts';
 import { checksOf } from '../grade/checks.ts';
 import { missingLinesOf } from './missing-lines.ts';
 
-const TOLD = 'Drain `kind-worker2`, and run 5 replicas of web with a memory limit of 64Mi, behind a Service web.';
+const TOLD = ['kind-worker2', 'web', 5, '64Mi', 'kubectl drain'];
 const READY = { 'status.conditions.Ready.status': 'True' };
 
 let watch: Watch;
@@ -62,8 +62,8 @@ it.each<[Condition, string]>([
 
 it('a count says which pods it is about', () => {
   const checks = checksOf(watch, { pods: 'app=web', node: 'kind-worker2', count: 0 });
-  expect(missingLinesOf(checks, 'Empty kind-worker2.')[0]).toMatch(/^Pods \(app=web\) on kind-worker2: 1/);
-  expect(missingLinesOf(checks, 'Find the culprit.')[0]).toMatch(/^Pods of one app on one of the nodes: 1/);
+  expect(missingLinesOf(checks, ['kind-worker2'])[0]).toMatch(/^Pods \(app=web\) on kind-worker2: 1/);
+  expect(missingLinesOf(checks, [])[0]).toMatch(/^Pods of one app on one of the nodes: 1/);
 });
 
 it('neither the place of a repair nor the outcome of a prediction is given away', () => {
@@ -72,6 +72,6 @@ it('neither the place of a repair nor the outcome of a prediction is given away'
     { objects: 'ConfigMap/settings' },
     { running: 'kubelet', node: 'kind-worker' },
   ]);
-  expect(missingLinesOf(checks, 'Repair web.', 'place')).toEqual(['Deployment web is not yet as the task asks.']);
+  expect(missingLinesOf(checks, ['web'], 'place')).toEqual(['Deployment web is not yet as the task asks.']);
   expect(missingLinesOf(checks, TOLD, 'outcome')).toEqual([expect.stringMatching(/^The result has not appeared/)]);
 });

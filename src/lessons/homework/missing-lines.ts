@@ -1,9 +1,11 @@
-/** Tells a student who is still at work what a task lacks. Finding a name or a value may be the task, so only those in `told` are repeated. */
+/** Tells a student who is still at work what a task lacks. Finding a name or a value may be the task, so only those that are `told` are repeated. */
 
 import type { Condition, Where } from '../../model/steps/conditions.ts';
 import type { Check } from '../format/calls.ts';
+import type { Told } from '../format/lesson.ts';
 import { textOfFailure } from './attempt-text.ts';
 import { causesOf, rangeOf, testOf } from './check-lines.ts';
+import { fieldWordsOf } from './field-words.ts';
 import { TEXT } from './homework-text.ts';
 
 const WORDS = TEXT.missing;
@@ -11,8 +13,7 @@ const WORDS = TEXT.missing;
 /** What a task's conditions would give away: where to look, or the outcome that its step's question asks for. */
 export type Secret = 'place' | 'outcome';
 
-/** `told` is what the student has been given to read. */
-export function missingLinesOf(checks: readonly Check[], told: string, secret?: Secret): string[] {
+export function missingLinesOf(checks: readonly Check[], told: Told = [], secret?: Secret): string[] {
   const lineOf = (check: Check): string => {
     if (check.failure) return textOfFailure(check.failure);
     if (secret === 'outcome' && check.condition.ran === undefined) return WORDS.noResult;
@@ -24,20 +25,18 @@ export function missingLinesOf(checks: readonly Check[], told: string, secret?: 
 }
 
 /** A vaguer sentence, if the usual one would point to a kind or a setting that the student has to find. */
-function withoutPlace({ condition: { objects }, field }: Check, told: string): string | undefined {
+function withoutPlace({ condition: { objects }, field }: Check, told: Told): string | undefined {
   if (objects === undefined) return undefined;
   const [kind = '', name] = objects.split('/');
-  const isTold = (word: string): boolean => told.toLowerCase().includes(word.toLowerCase().replace(/s$/, ''));
-  if (!ifTold(name, told)) return isTold(kind) ? undefined : WORDS.other;
-  const isPlain = field === undefined || field.startsWith('status.') || wordsIn(field).split(' ').every(isTold);
+  if (!ifTold(name, told)) return ifTold(kind, told) ? undefined : WORDS.other;
+  const isPlain = field === undefined || field.startsWith('status.') || ifTold(fieldWordsOf(field), told);
   return isPlain ? undefined : WORDS.notAsAsked(`${kind} ${name}`);
 }
 
-/** A name has to be whole: `kind-worker2` does not tell `kind-worker`. */
-const ifTold = (value: string | undefined, told: string): string | undefined =>
-  value && new RegExp(`(?<![\\w-])${value.replace(/[^\w-]/g, '\\$&')}(?![\\w-])`, 'i').test(told) ? value : undefined;
+const ifTold = (value: string | undefined, told: Told): string | undefined =>
+  told === 'all' || told.some((one) => String(one) === value) ? value : undefined;
 
-function sentenceOf(check: Check, told: string): string {
+function sentenceOf(check: Check, told: Told): string {
   const { condition, wanted, count } = check;
   const { objects, pods, reaches, connects, ran, can, stoppedApps } = condition;
   const isWanted = wanted !== 0;
@@ -45,9 +44,7 @@ function sentenceOf(check: Check, told: string): string {
   if (stoppedApps !== undefined && !isWanted) return WORDS.stopped;
   if (ran !== undefined && String(wanted).startsWith('0..')) return WORDS.noTries;
   if (ran !== undefined && isWanted)
-    return ran.split(' ').every((word) => word === 'kubectl' || ifTold(word, told))
-      ? WORDS.notRun(ran, condition.strict === true || !condition.legacy)
-      : WORDS.other;
+    return ifTold(ran, told) ? WORDS.notRun(ran, condition.strict === true || !condition.literal) : WORDS.other;
   if ((can ?? condition.canBeyond) !== undefined) return WORDS.permission(isWanted);
   const to = reaches ?? connects;
   if (to !== undefined) {
@@ -71,7 +68,7 @@ function ofObjects({ objects = '', where }: Condition): string {
   return where ? WORDS.asAsked(WORDS.objects(objects)) : WORDS.objects(objects);
 }
 
-function ofPods({ pods = '', are, node, where }: Condition, told: string): string {
+function ofPods({ pods = '', are, node, where }: Condition, told: Told): string {
   // Which apps run on a node that the task names is no secret.
   const app = ifTold(pods.split('=').at(-1), told) ?? (ifTold(node, told) && pods);
   const subject = [
@@ -84,31 +81,26 @@ function ofPods({ pods = '', are, node, where }: Condition, told: string): strin
   return where ? WORDS.asAsked(subject) : subject;
 }
 
-function ofObject({ condition, field, wanted, instead }: Check, told: string): string {
+function ofObject({ condition, field, wanted, instead }: Check, told: Told): string {
   const [kind = '', name] = condition.objects?.split('/') ?? [];
   if (!ifTold(name, told)) return WORDS.unnamed(kind);
   const object = `${kind} ${name}`;
   if (condition.are === 'old') return WORDS.replaced(object);
   const test = field && condition.where?.[field];
-  if (field === undefined || test === undefined)
-    return wanted !== 0 ? WORDS.absent(object) : condition.where ? WORDS.unnamed(kind) : WORDS.present(object);
+  if (field === undefined || test === undefined) {
+    if (wanted !== 0) return WORDS.absent(object);
+    return condition.where ? WORDS.unnamed(kind) : WORDS.present(object);
+  }
   if (field === 'spec.unschedulable') return WORDS.schedulable(object, test === true);
   const state = stateIn({ [field]: test });
   if (state) return WORDS.notInState(object, state);
   const own = field.split('.').at(-1) ?? '';
   const label = Object.hasOwn(WORDS.fields, own)
     ? WORDS.fields[own as keyof typeof WORDS.fields]
-    : WORDS.setting(wordsIn(field));
+    : WORDS.setting(fieldWordsOf(field));
   const isTold = Object.values(typeof test === 'object' ? test : [test])
     .flat()
     .every((value) => ifTold(String(value), told));
   const found = instead ?? (/replicas$/i.test(own) ? '0' : TEXT.checks.notSet);
   return isTold ? WORDS.value(object, label, testOf(test), found) : WORDS.wrong(object, label);
 }
-
-/** `spec.containers.0.resources.limits.memory` is "limits memory". */
-const wordsIn = (path: string): string =>
-  path
-    .split('.')
-    .filter((part) => !/^(spec|status|metadata|template|containers|ports|resources|data|\d+|\*)$/.test(part))
-    .join(' ');

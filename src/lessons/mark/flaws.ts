@@ -1,18 +1,23 @@
 /** Repairs that would survive the replacement of their pods, and still only hide the fault or postpone it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { leavesOf, pathsIn } from '../../model/steps/conditions.ts';
 import { appsOf, inEffect, podsBehind } from '../../runs/steps/counting.ts';
-import { fieldAt } from '../../runs/steps/fields.ts';
+import { fieldAt, valuesAt } from '../../runs/steps/fields.ts';
 import { inKeyOrder } from '../../runs/steps/own-objects.ts';
 import { startTrialPod } from '../../runs/steps/trial-pod.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
+import { textsIn } from '../format/references.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
 
 /** Controllers give these labels another value in each revision of a pod template. */
 const REVISION_LABEL = /pod-template-hash|controller-revision-hash/;
 const SELECTING_KINDS = ['Service', 'NetworkPolicy', 'PodDisruptionBudget'];
+/** Where those kinds have their selectors. */
+const SELECTORS = ['selector', 'podSelector', 'ingress.*.from.*.podSelector', 'egress.*.to.*.podSelector'];
 
 const PROBES = ['readinessProbe', 'livenessProbe'] as const;
 
@@ -31,12 +36,11 @@ export function flawOf(
     .filter(({ metadata }) => namespaces.has(metadata.namespace))
     .find((one) => selectsRevision(one) && !selectsRevision(versionIn(start, one)));
   if (selecting) return { why: 'revision-selected', name: selecting.metadata.name ?? '' };
-  const asked = JSON.stringify(conditions);
+  const probes = PROBES.filter((probe) => leavesOf(conditions).some((one) => readsField(one, probe)));
   for (const app of appsOf(cluster).filter(isConcerned)) {
     const name = app.metadata.name ?? '';
     if (hidesBehindPause(watch, app)) return { why: 'paused', name };
-    if (PROBES.some((probe) => asked.includes(probe) && hasEmptyProbe(watch, app, probe)))
-      return { why: 'empty-probe', name };
+    if (probes.some((probe) => hasEmptyProbe(watch, app, probe))) return { why: 'empty-probe', name };
   }
   const redirected = cluster.list('Service').find((one) => isConcerned(one) && isRedirected(watch, one));
   return redirected && { why: 'redirected', name: redirected.metadata.name ?? '' };
@@ -45,8 +49,19 @@ export function flawOf(
 const versionIn = (cluster: SimulatedCluster, { kind, metadata }: KubernetesObject): KubernetesObject | undefined =>
   cluster.get(kind, metadata.namespace ?? '', metadata.name ?? '');
 
-const selectsRevision = (object: KubernetesObject | undefined): boolean =>
-  REVISION_LABEL.test(JSON.stringify(fieldAt(object, 'spec') ?? {}));
+/** A condition may also read a field with a command, or look for it in a file. */
+const readsField = ({ where, succeeds, contains }: Condition, field: string): boolean =>
+  [...pathsIn(where), ...textsIn([where, succeeds, contains])].some((text) => text.includes(field));
+
+function selectsRevision(object: KubernetesObject | undefined): boolean {
+  const selectors = SELECTORS.flatMap((path) => valuesAt(object, ['spec', ...path.split('.')]));
+  const labels = selectors.flatMap((selector) => [
+    // The selector of a Service is a plain map of labels.
+    ...Object.keys(fieldAt(selector, 'matchLabels') ?? selector ?? {}),
+    ...valuesAt(selector, ['matchExpressions', '*', 'key']),
+  ]);
+  return labels.some((label) => REVISION_LABEL.test(String(label)));
+}
 
 /** A Service now leads only to new apps, although the app that it was for is still there. */
 function isRedirected({ cluster, start }: Watch, service: KubernetesObject): boolean {

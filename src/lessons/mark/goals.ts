@@ -1,9 +1,11 @@
 /** Whether the reader has fixed the cluster, and what would have shown the cause. Neither changes the cluster. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Conditions } from '../../model/steps/conditions.ts';
+import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
-import { isTriedInCopy, runInCopy } from '../../runs/steps/probes.ts';
+import { runInCopy } from '../../runs/steps/probes.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData, Streak } from '../format/calls.ts';
 import { GOAL_SECONDS, type Goal } from '../format/lesson.ts';
@@ -24,10 +26,13 @@ export function streakOf(cluster: SimulatedCluster, { stop, names, files }: Stop
   return failure ? { seconds: 0, lacksRest: false, isMet: false, failure } : streak;
 }
 
-function streakNow(watch: Watch, { until, also, unmetIf, legacy, seconds: wanted = GOAL_SECONDS }: Goal): Streak {
+function streakNow(
+  watch: Watch,
+  { until, also, unmetIf, countsScripts, seconds: wanted = GOAL_SECONDS }: Goal,
+): Streak {
   const { cluster, start } = watch;
-  const seconds = until === undefined ? secondsAnswered(cluster, legacy) : watch.holds(until) ? wanted : 0;
-  if (seconds === 0) return { seconds, lacksRest: false, isMet: false };
+  const seconds = until === undefined ? secondsAnswered(cluster, countsScripts) : wanted;
+  if (seconds === 0 || !watch.holds(until)) return { seconds: 0, lacksRest: false, isMet: false };
   if (!watch.holds(also)) {
     const reason = unmetIf?.find(({ when }) => watch.holds(when))?.text;
     return { seconds: 0, lacksRest: true, isMet: false, ...(reason && { reason }) };

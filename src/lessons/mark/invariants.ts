@@ -1,4 +1,5 @@
 /** Follows a cluster message by message, and remembers what should have held all the time and did not. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { filled } from '../../model/steps/steps.ts';
@@ -6,10 +7,8 @@ import { appsOf, podsBehind } from '../../runs/steps/counting.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
-import type { ExamTask, Goal, Task } from '../format/lesson.ts';
+import type { Exercise } from '../format/exercises.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
-
-export type Exercise = Task | Goal | ExamTask;
 
 export const exercisesOf = ({ stop: { tasks, goal, exam }, names }: StopData): readonly Exercise[] =>
   filled(tasks ?? exam?.tasks ?? (goal ? [goal] : []), names);

@@ -3,21 +3,19 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import { seemsToChange } from '../../released/lessons/old-rules/changing-lines.ts';
+import { leavesOf } from '../../model/steps/conditions.ts';
+import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
-import { ownObjectsOf, wantedBy } from '../../runs/steps/own-objects.ts';
+import { ownObjectsOf } from '../../runs/steps/own-objects.ts';
 import { changingLinesSince, commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
-import { conditionsOf, type Exercise } from './invariants.ts';
+import type { Exercise } from '../format/exercises.ts';
+import { textsIn } from '../format/references.ts';
+import { conditionsOf } from './invariants.ts';
 
 /** What a goal without `until` asks for. */
 export const SERVED: Condition = { load: 'failing', count: 0 };
-
-export const leavesOf = (condition: Condition): Condition[] =>
-  (condition.any ?? condition.not)
-    ? [...(condition.any ?? []), condition.not ?? []].flat().flatMap(leavesOf)
-    : [condition];
 
 const wantsSome = ({ count }: Condition): boolean => !isWithin(0, count);
 const pathsOf = ({ where = {} }: Condition): string => Object.keys(where).join(' ');
@@ -89,7 +87,7 @@ export function podsConcerned(
   const typed = wordsIn(lines.join(' '));
   // The lesson's users would stop with the pod that they call from. A pod's own calls go on in its replacement.
   const senders = cluster.users().flatMap(({ spec, isScript }) => (isScript || spec.fromWorkload ? [] : [spec.from]));
-  const named = wordsIn(JSON.stringify([conditions, senders]));
+  const named = wordsIn(textsIn([conditions, senders]).join(' '));
   const addresses = addressesWrittenIn(cluster);
   const before = new Map(podsOf(start, 'all', { namespace: '*' }).map((pod) => [nameOf(pod), pod]));
   const standsInForApp = ({ metadata: { labels = {}, namespace } }: Pod): boolean =>
@@ -117,7 +115,10 @@ export function podsConcerned(
 /** The IP addresses in settings, templates, policies and endpoints that were written by hand. */
 function addressesWrittenIn(cluster: SimulatedCluster): Set<string | undefined> {
   const objects = [...ownObjectsOf(cluster, ['NetworkPolicy', 'EndpointSlice']).values()];
-  return new Set(objects.flatMap((object) => wantedBy(object).match(/\d+(\.\d+){3}/g) ?? []));
+  const written = textsIn(
+    objects.map((object) => ({ ...object, metadata: object.metadata.labels, status: undefined })),
+  );
+  return new Set(written.flatMap((text) => text.match(/\d+(\.\d+){3}/g) ?? []));
 }
 
 export const nameOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;

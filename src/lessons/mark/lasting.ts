@@ -4,17 +4,18 @@ import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../.
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
-import { seemsToChange } from '../../released/lessons/old-rules/changing-lines.ts';
+import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
 import { valuesAt } from '../../runs/steps/fields.ts';
 import { Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
-import { isTriedInCopy } from '../../runs/steps/probes.ts';
 import { Watch } from '../../runs/steps/watch.ts';
+import type { Exercise } from '../format/exercises.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
 import { flawOf } from './flaws.ts';
-import { conditionsOf, type Exercise } from './invariants.ts';
+import { conditionsOf } from './invariants.ts';
 import { lastingConditionsOf, nameOf, podsConcerned, SERVED } from './lasting-conditions.ts';
 
 /** By then the old pods have stopped answering. */

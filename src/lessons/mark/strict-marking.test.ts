@@ -26,7 +26,7 @@ const builtIn = (name: string): Lesson => lessonOf(readFileSync(`src/lessons/cou
 const lessonWith = (stop: object, isStrict = true): Lesson =>
   lessonOf(
     JSON.stringify({
-      lesson: 1,
+      lesson: 2,
       ...(isStrict && { marking: 'strict' }),
       title: 'Lab',
       cluster: { workers: 2 },

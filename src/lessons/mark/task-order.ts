@@ -1,13 +1,14 @@
 /** Notices a task that is done before the one that it has to follow. */
+
 import type { Condition } from '../../model/steps/conditions.ts';
+import { isTriedInCopy, leavesOf } from '../../model/steps/conditions.ts';
 import { podsOf } from '../../runs/steps/counting.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
-import { isTriedInCopy } from '../../runs/steps/probes.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { hashOf } from '../format/variation.ts';
 import { conditionsOf } from './invariants.ts';
-import { isEvent, leavesOf } from './lasting-conditions.ts';
+import { isEvent } from './lasting-conditions.ts';
 
 const UNDER_WAY_MS = 90_000;
 

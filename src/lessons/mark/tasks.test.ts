@@ -15,7 +15,7 @@ import { flawsOf } from '../prove/proof.ts';
 import { markTasks } from './tasks.ts';
 
 const TEXT = `
-lesson: 1
+lesson: 2
 title: Colours
 cluster: { workers: 1 }
 files:
@@ -132,7 +132,7 @@ it.each([
 });
 
 const WRITTEN = `
-lesson: 1
+lesson: 2
 title: Written
 cluster: { workers: 1 }
 files:

@@ -82,7 +82,7 @@ const mistakeIn = (watch: Watch): CommonMistake | undefined =>
     watch.holds({ output: COMMON_MISTAKES[name], latest: true }),
   );
 
-/** Puts the files that a stop edits or mentions on the laptop. A file that is already there is the reader's, and stays. */
+/** Puts the files that a stop hands out on the laptop. A file that is already there is the reader's, and stays. */
 export function provideFiles(host: StepHost, { stop, files, names }: StopData): void {
   const textOf = (name: string): string => filled(files[name] ?? '', names);
   const missing = filesHandedOutAt(files, stop).filter((name) => isMissing(host, name, textOf(name)));

@@ -76,7 +76,7 @@ function* ofUsers(cluster: SimulatedCluster, start: SimulatedCluster): Generator
   const users = mainUsers(cluster.users());
   if (!users?.isAsking || users.served === undefined) return;
   const { percent } = users.served;
-  const value = percent === 100 ? 'all' : percent === 0 ? 'none' : 'some';
+  const value = { 100: 'all', 0: 'none' }[percent] ?? 'some';
   yield ['served', { what: 'served', kind: '', name: '', value }];
   const before = start.users().find(({ name, since }) => name === users.name && since === users.since);
   // Where the step begins with an outage, the count only says how long the reader has taken.

@@ -1,5 +1,7 @@
 /** What the reader has made, and what a stop's preparation takes away. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Container, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { inKeyOrder, ownObjectsOf, wantedBy } from '../../runs/steps/own-objects.ts';
 import type { Entry } from '../format/calls.ts';
@@ -23,8 +25,20 @@ type Objects = ReadonlyMap<string, KubernetesObject>;
 const objectsIn = (cluster: SimulatedCluster): Objects => ownObjectsOf(cluster, FURTHER_KINDS);
 
 /** A pod that is created again gets another node and another token, which is no loss. */
-const contentOf = (object: KubernetesObject): string =>
-  wantedBy(object).replace(/kube-api-access-\w+|\["nodeName","[^"]*"\]/g, '');
+function contentOf(object: KubernetesObject): string {
+  if (object.kind !== 'Pod') return wantedBy(object);
+  const { spec } = object as Pod;
+  const isOwn = ({ name }: { readonly name: string }): boolean => !name.startsWith('kube-api-access-');
+  const withoutToken = (one: Container): Container => ({ ...one, volumeMounts: one.volumeMounts?.filter(isOwn) });
+  const written = {
+    ...spec,
+    nodeName: undefined,
+    volumes: spec.volumes?.filter(isOwn),
+    initContainers: spec.initContainers?.map(withoutToken),
+    containers: spec.containers.map(withoutToken),
+  };
+  return wantedBy({ ...object, spec: written } as Pod);
+}
 
 /** The keys of the objects that the others lack, or have with another content. */
 const notIn = (others: Objects, objects: Objects): string[] =>

@@ -1,4 +1,5 @@
 /** The target of a task is what its solution adds, as far as the task asks for it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
@@ -8,7 +9,7 @@ import { filled } from '../../model/steps/steps.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import type { StopData } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
+import { refersTo } from '../format/references.ts';
 import { editedIn } from '../format/stop-files.ts';
 import { solvedFrom } from './solved-stages.ts';
 
@@ -27,24 +28,30 @@ const NO_TARGET: Target = { objects: [], workloads: [] };
 export function targetsOf(start: SimulatedCluster, { stop, names }: StopData): Target[] {
   const tasks = filled(stop.tasks ?? [], names);
   const stages = solvedFrom(start, tasks)?.stages;
-  const given = [stop.intro, stop.example, ...editedIn(stop).map((name) => start.laptopFile(name))].join(' ');
+  const shown = [stop.example, ...editedIn(stop).map((name) => start.laptopFile(name))];
   return tasks.map((task, i) => {
     const before = stages?.[i];
     const after = stages?.[i + 1]?.fork();
     if (task.target === false || before === undefined || after === undefined) return NO_TARGET;
     after.advance(SCHEDULED_WITHIN_MS);
-    return targetOf(task, given, before, after);
+    return targetOf(task, shown, before, after);
   });
 }
 
-function targetOf(task: Task, given: string, before: SimulatedCluster, after: SimulatedCluster): Target {
+/** `shown` is the code that the reader sees beside the task. */
+function targetOf(
+  task: Task,
+  shown: readonly (string | undefined)[],
+  before: SimulatedCluster,
+  after: SimulatedCluster,
+): Target {
   const conditions = [task.until].flat();
   const kinds = new Set([...USUAL_KINDS, ...conditions.flatMap(({ objects }) => objects?.split('/')[0] ?? [])]);
   const known = new Set(objectsIn(before, kinds).map(keyIn));
   // A name that the reader was never told is theirs to choose, or to find out.
-  const told = [given, task.text, task.example].join(' ');
+  const told = [shown, task.example, task.told === 'all' ? task.until : task.told];
   const objects = objectsIn(after, kinds).filter(
-    (one) => !known.has(keyIn(one)) && !controllerOf(one) && mentions(told, one.metadata.name),
+    (one) => !known.has(keyIn(one)) && !controllerOf(one) && refersTo(told, one.metadata.name),
   );
   const drawn = new Set([...known, ...objects.map(keyIn)]);
   const needsNodes = conditions.some(({ pods, node, count }) => pods && node && count !== 0);

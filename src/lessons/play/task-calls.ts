@@ -1,4 +1,5 @@
 /** What the page asks about a stop with tasks while the reader works on it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { errorIn } from '../../model/text/common-mistakes.ts';
@@ -7,13 +8,13 @@ import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData, Streak, TaskQuestion, TaskReport } from '../format/calls.ts';
+import type { Exercise } from '../format/exercises.ts';
 import { editedIn } from '../format/stop-files.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
 import { streakOf } from '../mark/goals.ts';
 import {
   blameOn,
   breachOf,
-  type Exercise,
   exercisesOf,
   followInvariants,
   hasInvariants,

@@ -7,7 +7,7 @@ import { trigger } from '../play/outages.ts';
 import { readLesson } from '../read/read.ts';
 import { flawsOf } from './proof.ts';
 
-const OUTAGE = `lesson: 1
+const OUTAGE = `lesson: 2
 title: Gone
 cluster: { workers: 1 }
 stops:

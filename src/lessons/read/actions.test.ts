@@ -8,7 +8,7 @@ import { RAW_ACTS } from './schema/raw-acts.ts';
 import { SHORT_ACTIONS } from './schema/short-actions.ts';
 
 const read = (action: string) =>
-  readLesson(`lesson: 1\ntitle: x\nfiles: { web.yaml: '' }\nstops:\n  - name: a\n    prepare:\n      - ${action}`);
+  readLesson(`lesson: 2\ntitle: x\nfiles: { web.yaml: '' }\nstops:\n  - name: a\n    prepare:\n      - ${action}`);
 
 function stepOf(action: string): Step {
   const result = read(action);

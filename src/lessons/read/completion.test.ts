@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { offersAfter } from './completion.ts';
 
-const STOP = 'lesson: 1\nstops:\n  - name: One\n    ';
+const STOP = 'lesson: 2\nstops:\n  - name: One\n    ';
 
 it.each([
-  ['lesson: 1\nti', 'title', 'until'],
+  ['lesson: 2\nti', 'title', 'until'],
   [`${STOP}un`, 'until', 'title'],
   [`${STOP}say: Hello\n  - `, 'name', 'title'],
   [`${STOP}until: { pods: a=b, `, 'count', 'seconds'],

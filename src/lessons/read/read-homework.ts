@@ -1,4 +1,5 @@
 import { readJson } from '../../model/text/read-json.ts';
+import { upgraded } from '../../released/lessons/upgrade.ts';
 import type { Homework } from '../format/homework.ts';
 import { MAX_LESSON_BYTES } from '../format/lesson.ts';
 import { TEXT } from '../homework/homework-text.ts';
@@ -16,5 +17,6 @@ export function readHomework(text: string): Homework | { readonly problem: strin
     return { problem: TEXT.noHomework };
   if (homework.version !== 1) return { problem: TEXT.file.otherVersion };
   const complaint = [...complaintsOf(homework.lesson, LESSON_SCHEMA)].find(([path]) => !LEFT_OUT.test(path));
-  return complaint === undefined ? homework : { problem: `${TEXT.noHomework} ${complaint[1]}` };
+  if (complaint !== undefined) return { problem: `${TEXT.noHomework} ${complaint[1]}` };
+  return { ...homework, lesson: upgraded(homework.lesson) };
 }

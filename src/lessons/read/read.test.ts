@@ -14,7 +14,7 @@ it.each([
   ['right: true', 'right: false', 'Line 19: Exactly one answer has to say "right: true".'],
   ['button: Deploy', 'view: pod/web', 'Line 7: "pod/web" is not valid for "view". Valid values are: map, machines'],
   ['title:', 'tagline:', 'Line 1: "title" is missing in the lesson.'],
-  ['lesson: 1', 'lesson: 2', 'Line 1: "2" is not valid for "lesson". Valid values are: 1.'],
+  ['lesson: 2', 'lesson: 3', 'Line 1: "3" is not valid for "lesson". Valid values are: 2, 1.'],
   ['workers: 3', 'podSubnet: x', 'Line 3: podSubnet has to be a network'],
   [COMMAND, 'apply: shop.yaml', 'Line 27: There is no file named "shop.yaml".'],
   [COMMAND, 'break: { kind: partition, ms: 1 }', 'Line 27: partition has no option named ms'],

@@ -2,9 +2,10 @@ import { readYaml } from '../../engine/api/read-yaml.ts';
 import { lineOfField } from '../../engine/api/yaml.ts';
 import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
+import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
-import { withOwnCommandsCounted } from '../../released/lessons/old-rules/lessons.ts';
-import { withFormerStarts } from '../../released/lessons/old-rules/starts.ts';
+import { upgradedFile } from '../../released/lessons/upgrade.ts';
+import type { Question } from '../format/lesson.ts';
 import {
   type Control,
   type Lesson,
@@ -50,7 +51,7 @@ export function readLesson(text: string, examples: Files = {}): Read {
   const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
   const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
-  if (complaints.length === 0) return { lesson: withMarking(withOwnCommandsCounted(whole)) };
+  if (complaints.length === 0) return { lesson: withMarking(upgradedFile(whole)) };
   return {
     mistakes: complaints.slice(0, MOST_MISTAKES).map(([path, what]) => mistakeAt(lineOfField(document, path), what)),
   };
@@ -144,43 +145,38 @@ function* ofVariation(name: string, values: Variation): Generator<Complaint> {
   if (new Set(rows.map(String)).size > 1) yield [`vary[${name}]`, TEXT.sameVariables(name)];
 }
 
+/** By a field of a stop: those that cannot stand beside it. */
+const EXCLUDED_BY: Readonly<Partial<Record<keyof Stop, readonly (keyof Stop)[]>>> = {
+  goal: ['do', 'until', 'control', 'question'],
+  control: ['do', 'until'],
+  tasks: ['do', 'until', 'control', 'goal', 'button'],
+  exam: ['do', 'until', 'control', 'question', 'goal', 'tasks', 'button'],
+  writtenAnswer: ['question', 'goal', 'tasks', 'exam', 'outage'],
+  endsAfterSeconds: ['until'],
+  outage: ['until', 'question', 'typed', 'buttonAt'],
+};
+
 function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
-  const { question, control, goal } = stop;
-  if (question && question.answers.filter(({ right }) => right).length !== 1) yield ['question.answers', TEXT.oneRight];
+  const { question, control, goal, tasks = [] } = stop;
+  if (question) yield* ofQuestion(question);
   if (question && control && control.asked === undefined) yield ['control', TEXT.asked];
-  for (const [i, { misconception: name }] of question?.answers.entries() ?? [])
-    if (name !== undefined && /^[a-z-]+$/.test(name) && !Object.hasOwn(MISCONCEPTIONS, name))
-      yield [`question.answers[${i}].misconception`, TEXT.misconception(name)];
-  const isPlain = question?.answers.every(({ happens }) => happens === undefined);
-  for (const [i, { right, misconception, reply, happens }] of question?.answers.entries() ?? []) {
-    if (right ? misconception !== undefined : !isPlain && (right ?? misconception ?? reply) === undefined)
-      yield [`question.answers[${i}]`, TEXT.rightOrWrong];
-    if (!isPlain && happens === undefined) yield [`question.answers[${i}]`, TEXT.allHappen];
-  }
   const marked = [
     ['goal', goal] as const,
-    ...(stop.tasks ?? []).map((task, i) => [`tasks[${i}]`, task] as const),
+    ...tasks.map((task, i) => [`tasks[${i}]`, task] as const),
     ...(stop.exam?.tasks ?? []).map((task, i) => [`exam.tasks[${i}]`, task] as const),
   ];
   for (const [path, one] of marked)
-    if (/"(reaches|connects|can|succeeds)":/.test(JSON.stringify(one?.always ?? [])))
-      yield [`${path}.always`, TEXT.costlyInvariant];
+    if (one?.always?.flatMap(({ holds }) => holds).some(isTriedInCopy)) yield [`${path}.always`, TEXT.costlyInvariant];
   if (stop.touch && !(stop.tasks ?? goal)) yield ['touch', TEXT.nothingToTouch];
   if (stop.nudge && !stop.touch) yield ['nudge', TEXT.nothingToNudge];
-  if (stop.typed && typeof stop.do?.find((step) => typeof step === 'string') !== 'string')
-    yield ['typed', TEXT.nothingToType];
+  if (stop.typed && !stop.do?.some((step) => typeof step === 'string')) yield ['typed', TEXT.nothingToType];
   if (stop.buttonAt !== undefined && !(stop.button && stop.do)) yield ['buttonAt', TEXT.noButton];
   if (control) yield* ofControl(control);
-  const excluded = goal ? ['do', 'until', 'control', 'question'] : control ? ['do', 'until'] : [];
-  for (const other of excluded) if (other in stop) yield [other, TEXT.alone(goal ? 'goal' : 'control', other)];
-  for (const other of stop.tasks ? ['do', 'until', 'control', 'goal', 'button'] : [])
-    if (other in stop) yield [other, TEXT.alone('tasks', other)];
-  for (const other of stop.exam ? ['do', 'until', 'control', 'question', 'goal', 'tasks', 'button'] : [])
-    if (other in stop) yield [other, TEXT.alone('exam', other)];
-  for (const other of stop.writtenAnswer ? ['question', 'goal', 'tasks', 'exam', 'outage'] : [])
-    if (other in stop) yield [other, TEXT.alone('writtenAnswer', other)];
-  if (stop.endsAfterSeconds !== undefined && stop.until) yield ['until', TEXT.alone('endsAfterSeconds', 'until')];
   if (stop.outage) yield* ofOutage(stop, stop.outage);
+  for (const [field, others] of Object.entries(EXCLUDED_BY))
+    for (const other of others) if (field in stop && other in stop) yield [other, TEXT.alone(field, other)];
+  yield* ofFiles('files', stop.files, files);
+  for (const [i, task] of tasks.entries()) yield* ofFiles(`tasks[${i}].files`, task.files, files);
   const value = control?.slider?.to ?? 1;
   for (const [path, step] of stepsOf(stop)) {
     const what = ofStep(filled(step, { value, valueMs: value * 1000 }), files);
@@ -188,12 +184,27 @@ function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
   }
 }
 
+function* ofQuestion({ answers }: Question): Generator<Complaint> {
+  if (answers.filter(({ right }) => right).length !== 1) yield ['question.answers', TEXT.oneRight];
+  const isPlain = answers.every(({ happens }) => happens === undefined);
+  for (const [i, { right, misconception, reply, happens }] of answers.entries()) {
+    const path = `question.answers[${i}]`;
+    if (misconception && /^[a-z-]+$/.test(misconception) && !Object.hasOwn(MISCONCEPTIONS, misconception))
+      yield [`${path}.misconception`, TEXT.misconception(misconception)];
+    const isUnexplained = !isPlain && (right ?? misconception ?? reply) === undefined;
+    if (isUnexplained || (right && misconception !== undefined)) yield [path, TEXT.rightOrWrong];
+    if (!isPlain && happens === undefined) yield [path, TEXT.allHappen];
+  }
+}
+
+function* ofFiles(path: string, names: readonly string[] | undefined, files: Files): Generator<Complaint> {
+  for (const name of names ?? []) if (!Object.hasOwn(files, name)) yield [path, TEXT.noFile(name)];
+}
+
 function* ofOutage(stop: Stop, { fixes, also, unmet }: Outage): Generator<Complaint> {
   if (!(stop.button && stop.do)) yield ['outage', TEXT.noTrigger];
   if (!fixes.some(({ works }) => works)) yield ['outage.fixes', TEXT.noFix];
   if (also && !unmet) yield ['outage.also', TEXT.missing('unmet', '"outage"', undefined)];
-  for (const other of ['until', 'question', 'typed', 'buttonAt'])
-    if (other in stop) yield [other, TEXT.alone('outage', other)];
 }
 
 function* ofControl({ slider, choices = [], start, asked }: Control): Generator<Complaint> {
@@ -216,10 +227,4 @@ function ofStep(step: Step, files: Files): string | undefined {
     if (error instanceof FaultError) return `${error.message}.`;
     throw error;
   }
-}
-
-/** For a lesson that is not one of Orrery's own, and so may have been written for an earlier release. */
-export function readGivenLesson(text: string, examples?: Files): Read {
-  const read = readLesson(text, examples);
-  return 'lesson' in read ? { lesson: withFormerStarts(read.lesson) } : read;
 }

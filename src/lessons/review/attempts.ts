@@ -3,9 +3,10 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { pathsIn } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
-import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
+import { hasFields, valuesAt } from '../../runs/steps/fields.ts';
 import { PATIENCE_MS, Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
@@ -85,14 +86,16 @@ export interface Setting {
 
 /** Whether only a further command could meet a condition. */
 const needsCommand = ({ ran, output, objects, where }: Condition): boolean =>
-  (ran ?? output) !== undefined || (objects !== undefined && !JSON.stringify(where ?? {}).includes('status'));
+  (ran ?? output) !== undefined || (objects !== undefined && !pathsIn(where).some((path) => path.includes('status')));
+
+const containerReasonsOf = (pod: KubernetesObject): unknown[] => valuesAt(pod, 'status.*.*.state.*.reason'.split('.'));
 
 const isStarting = (pod: KubernetesObject): boolean =>
   hasFields(pod, {
     'status.conditions.Ready.status': 'False',
     'status.phase': { oneOf: ['Pending', 'Running'] },
     'status.containerStatuses.*.lastState.terminated': { exists: false },
-  }) && !/Err|BackOff/.test(JSON.stringify(fieldAt(pod, 'status')));
+  }) && !containerReasonsOf(pod).some((reason) => /Err|BackOff/.test(String(reason)));
 
 /** Whether to stop waiting after an attempt's last step: a command is still missing, or no pod has been starting for `calmMs`. */
 function hopelessness(watch: Watch, conditions: readonly Condition[], calmMs = SPREADS_MS): () => boolean {

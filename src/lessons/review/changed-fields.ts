@@ -8,9 +8,9 @@ import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../../runs/steps/counting.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { textsOf } from './subjects.ts';
-import { AT_LEAST, KINDS, ownObjects, targetOf, type WrongWay } from './wrong-work.ts';
+import { AT_LEAST, mentions } from './wording.ts';
+import { KINDS, ownObjects, targetOf, type WrongWay } from './wrong-work.ts';
 
 export interface Field {
   /** As in a JSON patch. */

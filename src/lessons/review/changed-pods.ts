@@ -6,18 +6,9 @@ import type { Condition, FieldTest, Scalar } from '../../model/steps/conditions.
 import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../../runs/steps/counting.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';
-import {
-  AT_LEAST,
-  otherImage,
-  ownObjects,
-  podsOfWorkload,
-  targetOf,
-  WORKLOADS,
-  type WrongWay,
-  withTexts,
-} from './wrong-work.ts';
+import { AT_LEAST, mentions } from './wording.ts';
+import { otherImage, ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay, withTexts } from './wrong-work.ts';
 
 const TEMPLATE = 'spec.template.';
 const ROLLOUT = 'sleep 60';

@@ -1,22 +1,14 @@
 /** The solution with another value in a field, where the task's text spells the value out. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Task } from '../format/lesson.ts';
 import { changesIn, type Field, patchOf } from './changed-fields.ts';
 import { firstToTellApart, versionsIn } from './differences.ts';
 import { textsOf } from './subjects.ts';
-import { AT_LEAST, plus, type WrongWay, withTexts } from './wrong-work.ts';
+import { AT_LEAST, asWord, isSpelledOut, LEAVES_CHOICE } from './wording.ts';
+import { plus, type WrongWay, withTexts } from './wrong-work.ts';
 
 const MOST_VALUES = 5;
-/** A bound or an example leaves the value to the student. */
-const LEAVES_CHOICE = /at most|up to|such as|for example|höchstens|zum Beispiel|como máximo|por ejemplo/i;
-
-const asWord = (value: string): RegExp =>
-  new RegExp(`(?<![\\w./-])${value.replace(/[^\w]/g, '\\$&')}(?![\\w/-]|[.:]\\w)`, 'g');
-
-/** An ordinary word may be in a sentence by chance, so it counts only as code. */
-export const isSpelledOut = (text: string, value: string): boolean =>
-  asWord(value).test(/^[a-z]+$/.test(value) ? (text.match(/`[^`]+`|=\S+/g)?.join(' ') ?? '') : text);
-
 function otherThan({ path, value }: Field): string {
   const text = String(value);
   if (path.endsWith('.image')) return text.replace(/:[^/]*$/, ':latest');

@@ -6,8 +6,8 @@ import type { Condition, Conditions } from '../../model/steps/conditions.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Stop, Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
+import { mentions, NAMES_STEP } from './wording.ts';
 import { ownObjects, WORKLOADS } from './wrong-work.ts';
 
 const KINDS = [...WORKLOADS, 'Service', 'Pod'];
@@ -31,8 +31,6 @@ export function unnamedWorkIn(
     return !isTold && isCountedBy(until, object) && !prepared.includes(name);
   })?.which.objects;
 }
-
-const NAMES_STEP = /\b(step|schritt|paso) \d|(previous|earlier|last) step|vorigen Schritt|paso anterior/i;
 
 /** An object that a stop works on and that only an earlier task creates, unless the stop refers its students to that step. */
 export function missingWorkIn(

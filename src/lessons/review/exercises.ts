@@ -27,8 +27,8 @@ import { type Exercise, type PassedFix, passedFixesOf, SPARE_MS, type Tally } fr
 export type Found = Omit<Doubt, 'stop'>;
 
 export interface TestedStop extends StopData {
-  /** The text of this stop and then of the earlier ones, whose objects it may work on. */
-  readonly soFar: string;
+  /** The variables in this stop and then in the earlier ones, whose objects it may work on. */
+  readonly soFar: readonly string[];
   readonly tally: Tally;
 }
 

@@ -7,10 +7,10 @@ import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { changesIn } from './changed-fields.ts';
 import { drainedBy } from './missed-purpose.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
+import { FORBIDS_DELETING, mentions } from './wording.ts';
 import { KINDS, ownObjects, podsOfWorkload, readyPodsOf, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 /** A command that changes the cluster, up to the place where one more flag can go. */
@@ -95,10 +95,6 @@ export function removalsFor(
       ];
     });
 }
-
-/** As in "without deleting it" or "do not recreate", also in German and Spanish. */
-const FORBIDS_DELETING =
-  /(\b(without|not|never|ohne|nicht|sin|no)|n['’]t) ([^\s.,;]+ ){0,4}(delet|re-?creat|(ge)?lösch|borr[ae]|elimin|recre)|\blösche ([^\s.,;]+ ){1,3}nicht/i;
 
 /** Deleting an object and creating it again, which is wrong only if the student is `told` not to. */
 export function recreationsFor({ until, solution }: Task, told: string, cluster: SimulatedCluster): WrongWay[] {

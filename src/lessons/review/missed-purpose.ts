@@ -10,6 +10,7 @@ import { permissionsOf } from '../../runs/steps/permissions.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { isNamedIn } from './subjects.ts';
+import { FORBIDS_MORE, SAYS_DRAIN } from './wording.ts';
 import { ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 export const drainedBy = (step: Step): string | undefined =>
@@ -59,7 +60,7 @@ export function cordonsFor(
         caughtBy: leftBehind,
       },
     ];
-    const saysDrain = /drain|drena/i.test(text);
+    const saysDrain = SAYS_DRAIN.test(text);
     const apps = ownObjects(before, WORKLOADS).map(({ object }) => object);
     const isAboutAll = saysDrain || !apps.some((app) => isNamedIn(text, app));
     for (const app of isAboutAll ? apps : []) {
@@ -128,8 +129,6 @@ export function grantsFor({ until }: Task): WrongWay[] {
     },
   ];
 }
-
-const FORBIDS_MORE = /nothing (else|more)|no others|nichts (anderes|weiter)|sonst nichts|nada más/i;
 
 /** Where a task allows nothing else, somebody gets one permission too many. */
 export function extraGrantsFor({ text, until, solution }: Task): WrongWay[] {

@@ -2,6 +2,7 @@ import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/lesson-files.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { gradeOf } from '../grade/grade.ts';
 import { Student } from '../grade/test-student.ts';
 import { homeworkOf } from '../homework/homework.ts';
@@ -11,7 +12,7 @@ import { reviewOf } from './review.ts';
 loadAllParts();
 
 function doubtsIn(stops: readonly object[], isHomework = false): string[] {
-  const lesson = lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops }));
+  const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
   const { doubts, end } = reviewOf({ lesson, isHomework });
   expect(end).toBeUndefined();
   return doubts.map(({ kind, stop, path }) => `${kind} ${stop} ${path}`);
@@ -66,7 +67,7 @@ it('a task that is passed by a part of its solution, or by waiting, is found', (
 });
 
 it('homework that wrong work passes gets conditions that catch it, whatever names a student has', () => {
-  const written = (until: readonly string[]): string => `lesson: 1
+  const written = (until: readonly string[]): string => `lesson: 2
 title: Loose
 cluster: { workers: 2 }
 vary: { app: [web, shop] }
@@ -111,7 +112,7 @@ it('a Service that never answers, a cordon and a grant of everything get conditi
     },
   ];
   const stops = [{ name: 'All', prepare: [CREATE], tasks }];
-  const lesson = lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops }));
+  const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
   expect(reviewOf({ lesson, isHomework: true }).doubts.map(({ tighter }) => tighter)).toEqual([
     expect.stringContaining('{ reaches: Service/default/web, from: kind-control-plane }'),
     expect.stringContaining(
@@ -123,7 +124,7 @@ it('a Service that never answers, a cordon and a grant of everything get conditi
 
 it('a suggested condition keeps the variables of earlier stops, and is accepted', () => {
   const doubtsOf = (until: string) => {
-    const lesson = lessonOf(`lesson: 1
+    const lesson = lessonOf(`lesson: 2
 title: Lab
 cluster: { workers: 2 }
 vary: { app: [blog, wiki], size: [3, 4] }
@@ -150,7 +151,7 @@ it('a task is not made to depend on earlier work that it does not name, and one 
     { name: 'Deploy', tasks: [deploy] },
     { name: 'Drain', prepare: [CREATE.replace('web', 'api')], tasks: [{ ...drain, until }] },
   ];
-  const lesson = lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops: stops(cordoned) }));
+  const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops: stops(cordoned) }));
   const tighter = reviewOf({ lesson, isHomework: true }).doubts[0]?.tighter;
   expect(tighter).toContain('app=api');
   expect(tighter).not.toContain('app=web');
@@ -163,7 +164,7 @@ it('a task is not made to depend on earlier work that it does not name, and one 
 it('a number of pods is not asked for twice, and a drain cannot be done by hand', () => {
   const doubtsOf = (until: unknown) => {
     const stops = [{ name: 'Both', tasks: [deploy, { ...drain, until }] }];
-    const lesson = lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops }));
+    const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
     return reviewOf({ lesson, isHomework: true }).doubts;
   };
   const until = load(doubtsOf([...drain.until, deploy.until])[0]?.tighter ?? '');
@@ -174,7 +175,7 @@ it('a number of pods is not asked for twice, and a drain cannot be done by hand'
 it('the condition that is suggested for a drain holds against a dry run and against removing the app first', () => {
   const lessonWith = (until: unknown) => {
     const stops = [deploy, { ...drain, until }].map((task) => ({ name: task.text, tasks: [task] }));
-    return lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops }));
+    return lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
   };
   const [doubt] = reviewOf({ lesson: lessonWith([cordoned, drained]), isHomework: true }).doubts;
   expect(doubt?.passedBy?.map(({ what }) => what)).toEqual(['cordoned', 'deleted']);
@@ -208,7 +209,7 @@ it('a task that looks only at the terminal is made to ask for the result, and fo
     },
   ];
   const stops = [{ name: 'All', prepare: [CREATE, { wait: deploy.until }], tasks }];
-  const lesson = lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 2 }, stops }));
+  const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
   expect(reviewOf({ lesson, isHomework: true }).doubts.map(({ kind, tighter }) => tighter ?? kind)).toEqual([
     expect.stringContaining('{ objects: Deployment/web, where: { spec.replicas: 2 } }'),
     '[{ output: configmap/a }, { objects: ConfigMap/a }]',
@@ -256,7 +257,7 @@ it('a repair has to require the stopped component, which its picture does not gi
     const prepare = [`ssh kind-control-plane mv ${manifest} /root/x`, 'sleep 5', CREATE];
     const tasks = [{ text: 'Repair web.', until, solution: [`ssh kind-control-plane mv /root/x ${manifest}`] }];
     return lessonOf(
-      JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 1 }, stops: [{ name: 'Repair', prepare, tasks }] }),
+      JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 1 }, stops: [{ name: 'Repair', prepare, tasks }] }),
     );
   };
   const tighter = reviewOf({ lesson: lessonWith(deploy.until), isHomework: true }).doubts[0]?.tighter ?? '';
@@ -264,4 +265,19 @@ it('a repair has to require the stopped component, which its picture does not gi
   const lesson = lessonWith(load(tighter));
   expect(reviewOf({ lesson, isHomework: true }).doubts).toEqual([]);
   expect(homeworkOf(lesson).lesson.stops[0]?.show).toEqual(['workers', 'services']);
+});
+
+it('a file that a task names and that students do not get is found', () => {
+  const task = {
+    text: 'Apply menu.yaml.',
+    until: { objects: 'ConfigMap/menu' },
+    solution: ['kubectl apply -f menu.yaml'],
+  };
+  const files = { 'menu.yaml': '{ apiVersion: v1, kind: ConfigMap, metadata: { name: menu } }' };
+  const unlistedIn = (stop: object): unknown[] => {
+    const lesson: Lesson = { lesson: 2, title: 'Menu', files, stops: [{ name: 'Menu', tasks: [task], ...stop }] };
+    const { doubts } = reviewOf({ lesson, isHomework: true, triesFixes: false });
+    return doubts.filter(({ kind }) => kind === 'unlisted').map(({ part }) => part);
+  };
+  expect([unlistedIn({}), unlistedIn({ files: ['menu.yaml'] })]).toEqual([['menu.yaml'], []]);
 });

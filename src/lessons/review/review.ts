@@ -2,6 +2,7 @@
 
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition, Conditions } from '../../model/steps/conditions.ts';
+import { leavesOf } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
@@ -9,9 +10,10 @@ import { type StepHost, stepHostOf, textOf } from '../../runs/steps/performer.ts
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Doubt, Review, StopData, TeachingCalls, WrongWork } from '../format/calls.ts';
 import type { Stop, Task } from '../format/lesson.ts';
+import { studentFilesOf } from '../format/named-files.ts';
+import { textsIn, variablesIn } from '../format/references.ts';
 import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
-import { studentFilesOf } from '../homework/homework.ts';
 import { streakOf } from '../mark/goals.ts';
 import { solveTasks } from '../mark/tasks.ts';
 import { enter, play, stopRunOf, unlessStuck } from '../play/stops.ts';
@@ -32,12 +34,12 @@ import {
   wrongOrderOfTasks,
 } from './exercises.ts';
 import { disposalsIn, pretencesOf, recreationsFor, removalsFor } from './lazy-work.ts';
-import { misnamedIn } from './misnamed.ts';
 import { cordonsFor, deadServicesIn, drainedBy, grantsFor } from './missed-purpose.ts';
 import { standInsFor } from './stand-ins.ts';
 import { uncheckedRepairsOf } from './stopped-parts.ts';
 import { nameOf, singleSteps } from './subjects.ts';
 import { inFlowStyle, withVariables } from './suggestions.ts';
+import { fileNamedIn, misnamedIn } from './wording.ts';
 import { passedFixesOf, type Tally } from './wrong-fixes.ts';
 import { slipsIn } from './wrong-work.ts';
 
@@ -79,7 +81,7 @@ export const reviewOf = ({
       const skipped = lazy && unlessStuck(() => ofSkipping(lazy as StepHost, known, host.cluster, names));
       const building = lazy ? ofBuildingOn(filled(stop, names), host.cluster, lazy.cluster, skipped === undefined) : [];
       if (skipped === undefined) lazy = isHomework && stop.tasks ? stepHostOf(host.cluster.fork()) : undefined;
-      const soFar = JSON.stringify([lesson.stops.slice(0, index + 1).toReversed(), known.files]);
+      const soFar = variablesIn([lesson.stops.slice(0, index + 1).toReversed(), known.files]);
       const reviewed = { ...known, names, soFar, lazy: lazy?.cluster, triesFixes, tally, unprepared };
       const found = [
         ...ofStop(host, reviewed, isHomework ? secrets : undefined),
@@ -117,6 +119,8 @@ function ofStop(host: StepHost, stopData: ReviewedStop, secrets?: Files): Found[
       const task = tasks[i] as Task;
       const part = misnamedIn(task, stop.intro)?.join(' ≠ ');
       if (part) return void found.push({ kind: 'misnamed', path: `tasks[${i}].text`, about: task.text, part });
+      const file = secrets && fileNamedIn(secrets, task, stop.intro);
+      if (file) found.push({ kind: 'unlisted', path: `tasks[${i}].text`, about: task.text, part: file });
       const easy = ofTask(tasks, i, host.cluster, start);
       // A drain that is not needed is reported with the condition that would need it.
       const isTried = easy[0] ? easy[0].kind === 'cordoned' : secrets !== undefined;
@@ -153,7 +157,7 @@ const ofKey = ({ question }: Stop, happened: readonly boolean[]): Found[] =>
 
 /** These count what went on during the stop, so more time is bound to change them. */
 const isOfTheStop = (condition: Condition): boolean =>
-  /"(seconds|messages|writes)"/.test(JSON.stringify(condition)) ||
+  leavesOf(condition).some(({ seconds, messages, writes }) => (seconds ?? messages ?? writes) !== undefined) ||
   (condition.requests !== undefined && condition.count !== 0);
 
 function ofLasting({ question }: Stop, cluster: SimulatedCluster, start: SimulatedCluster): Found[] {
@@ -270,7 +274,9 @@ function ofWrongWork(
     });
   const at = { path: `tasks[${index}].until`, about: task.text };
   if (caught.size === 0 && repeated.length === 0)
-    return passesDryRun && !/--dry-run/.test(JSON.stringify(task.solution)) ? [{ kind: 'dry-run', ...at }] : [];
+    return passesDryRun && !textsIn(task.solution).some((line) => line.includes('--dry-run'))
+      ? [{ kind: 'dry-run', ...at }]
+      : [];
   const added = [...caught.values()].flatMap(({ condition }) => condition);
   const tightened = { ...task, until: [...task.until, ...added] };
   const fixes = reviewed.triesFixes

@@ -11,7 +11,7 @@ import { reviewOf } from './review.ts';
 loadAllParts();
 
 const lessonWith = (...stops: object[]): Lesson =>
-  lessonOf(JSON.stringify({ lesson: 1, title: 'Lab', cluster: { workers: 1 }, stops }));
+  lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 1 }, stops }));
 const doubtsIn = (lesson: Lesson): readonly Doubt[] => reviewOf({ lesson, isHomework: true }).doubts;
 const earns = (lesson: Lesson, line: string): boolean | undefined =>
   gradeOf({ lesson, work: new Student(lesson).type(line).handIn() }).done[0];

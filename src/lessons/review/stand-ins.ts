@@ -7,9 +7,9 @@ import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { changesIn } from './changed-fields.ts';
 import { isNamedIn } from './subjects.ts';
+import { mentions } from './wording.ts';
 import { ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 const MOST_WORKLOADS = 2;

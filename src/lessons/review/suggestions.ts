@@ -28,8 +28,8 @@ export function withCondition(conditions: readonly Condition[], { where, ...whic
 }
 
 /** Puts back the variables that the lesson is written with, so that the conditions hold for every student. */
-export function withVariables(conditions: readonly Condition[], names: Names, written: string): Condition[] {
-  const placeOf = (name: string): number => written.indexOf(`$${name}`);
+export function withVariables(conditions: readonly Condition[], names: Names, written: readonly string[]): Condition[] {
+  const placeOf = (name: string): number => written.indexOf(name);
   // Of two variables with the same value, the one that is used closest to the task is meant.
   const used = Object.entries(names)
     .filter(([name]) => placeOf(name) >= 0)

@@ -9,7 +9,7 @@ import { reviewOf } from './review.ts';
 loadAllParts();
 
 const textWith = (stop: object, marking?: 'strict'): string =>
-  JSON.stringify({ lesson: 1, marking, title: 'Lab', cluster: { workers: 2 }, stops: [{ name: 'Do', ...stop }] });
+  JSON.stringify({ lesson: 2, marking, title: 'Lab', cluster: { workers: 2 }, stops: [{ name: 'Do', ...stop }] });
 const doubtsIn = (stop: object, marking?: 'strict'): readonly Doubt[] => {
   const { doubts, end } = reviewOf({ lesson: lessonOf(textWith(stop, marking)), triesFixes: true });
   expect(end).toBeUndefined();

@@ -7,7 +7,7 @@ import { Watch } from '../../runs/steps/watch.ts';
 import type { WrongWork } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
 import { changingSteps, copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
-import { changedValuesIn, isSpelledOut } from './changed-values.ts';
+import { changedValuesIn } from './changed-values.ts';
 import { versionsIn, workloadsConcerned } from './differences.ts';
 import { evidenceDeletedIn } from './evidence.ts';
 import { disposalsIn, removalsFor } from './lazy-work.ts';
@@ -16,6 +16,7 @@ import { hurriedDrainsOf, otherOrdersOf } from './other-order.ts';
 import { standInsFor } from './stand-ins.ts';
 import { commandsOf } from './subjects.ts';
 import { symptomsTreatedIn } from './symptoms.ts';
+import { isSpelledOut } from './wording.ts';
 import { slipsIn, type WrongWay } from './wrong-work.ts';
 
 export type FixKind = 'symptom' | 'evidence' | 'order' | 'value';

@@ -8,9 +8,9 @@ import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
 import type { WrongWork } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
-import { mentions } from '../format/mentions.ts';
 import { filesOfSteps } from '../format/named-files.ts';
 import { textsOf } from './subjects.ts';
+import { AT_LEAST, mentions } from './wording.ts';
 
 export interface WrongWay {
   readonly work: WrongWork;
@@ -37,7 +37,6 @@ interface Slip {
   instead(value: string, taskText: string): string[];
 }
 
-export const AT_LEAST = /at least|or more|mindestens|al menos/i;
 export const plus = (value: string, by: number): string =>
   value.replace(/\d+/, (digits) => String(Number(digits) + by));
 

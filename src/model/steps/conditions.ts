@@ -60,8 +60,10 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   readonly latest?: boolean;
   /** `output` leaves out dry runs, and `ran` the failures of any program. `objects` are read as they take effect. */
   readonly strict?: boolean;
-  /** It is measured as in the first release with homework. Only src/released/lessons/old-rules/ sets it. */
-  readonly legacy?: boolean;
+  /** `ran` goes by the text of the typed line, and `where` compares images as text. */
+  readonly literal?: boolean;
+  /** `writes` are counted from the first look at the object, and not from the start of the stop. */
+  readonly fromFirstLook?: boolean;
   readonly count?: Range;
 }
 
@@ -87,3 +89,18 @@ export interface FieldTest {
 
 /** Of a list all have to hold. */
 export type Conditions = Condition | readonly Condition[];
+
+/** The conditions that count something, also those inside `any` and `not`. */
+export const leavesOf = (conditions: Conditions): Condition[] =>
+  [conditions].flat().flatMap((one) => {
+    const inner = one.any ?? (one.not && [one.not]);
+    return inner ? inner.flatMap(leavesOf) : one;
+  });
+
+/** The paths that a `where` tests, also those inside `has`. */
+export const pathsIn = (where: Where = {}): string[] =>
+  Object.entries(where).flatMap(([path, test]) => [path, ...(typeof test === 'object' ? pathsIn(test.has) : [])]);
+
+/** Whether finding out would change the cluster, so that it needs a copy. */
+export const isTriedInCopy = ({ reaches, connects, can, succeeds, any = [], not = [] }: Condition): boolean =>
+  (reaches ?? connects ?? can ?? succeeds) !== undefined || [...any, not].flat().some(isTriedInCopy);

@@ -1,11 +1,13 @@
 /** Finds the version of one of Orrery's own lessons from which homework was set. */
+
 import type { LessonSignature } from '../../lessons/format/homework.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { sentencesOf } from '../../lessons/format/overlay.ts';
 import type { HandedFile } from '../../lessons/homework/gradebook.ts';
 import { readHandIn } from '../../lessons/homework/hand-in.ts';
 import { signatureOf } from '../../lessons/homework/homework.ts';
 import { TEXT } from '../../lessons/homework/homework-text.ts';
-import { type LessonVersion, lessonIn, type ReleasedText } from './released-texts.ts';
+import { type LessonVersion, lessonIn, playAlike, type ReleasedText } from './released-texts.ts';
 
 type LoadTexts = () => Promise<readonly ReleasedText[]>;
 
@@ -44,7 +46,8 @@ function versionOf(of: LessonSignature, texts: readonly ReleasedText[], present:
     all.find(({ text, language }) => haveSameHashes(of, signatureOf(lessonIn(text, language))));
   if (found === undefined) return undefined;
   const lesson = lessonIn(found.text, found.language);
-  return JSON.stringify(lesson) === JSON.stringify(present)
+  const isWordedAlike = sentencesOf(lesson).join() === sentencesOf(present).join();
+  return isWordedAlike && lesson.revision === present.revision && playAlike(lesson, present)
     ? { lesson: present }
     : { lesson, release: found.text.release };
 }

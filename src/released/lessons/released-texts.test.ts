@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
-import { digestOf, releasedIds, releasedTextsOf, releases } from '../../../scripts/released-lessons.ts';
+import { digestOf, releasedIds, releasedTextsOf, releases, storedTextsOf } from '../../../scripts/released-lessons.ts';
 import { itemsOf, type LessonSignature } from '../../lessons/format/homework.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
@@ -21,7 +21,7 @@ it('no released text is missing or has changed', () => {
   expect(Object.fromEntries(counts)).toMatchObject({ dcb86e3: 41, dbdfc09f: 101, '17140cd0': 134, c8ab79a5: 135 });
   const lost = releases().flatMap(({ name, digests }) =>
     Object.entries(digests).flatMap(([id, digest]) =>
-      textsOf(id).some((text) => digestOf(text) === digest) ? [] : `${id} of ${name}`,
+      storedTextsOf(id).some((text) => digestOf(text) === digest) ? [] : `${id} of ${name}`,
     ),
   );
   expect(lost, 'Restore these in src/released/lessons/texts/.').toEqual([]);
@@ -69,7 +69,7 @@ const fileOf = (of: LessonSignature, path = 'ada.json') => ({
   text: JSON.stringify({ format: 'orrery-hand-in', version: 1, student: 'Ada', of, seed: 1, stops: [], names: {} }),
 });
 
-const REWRITTEN: Lesson = { lesson: 1, revision: 1_000, title: 'Rewritten', stops: [{ name: 'Another start' }] };
+const REWRITTEN: Lesson = { lesson: 2, revision: 1_000, title: 'Rewritten', stops: [{ name: 'Another start' }] };
 
 it('homework from any released text, in any language, finds that text after a rewrite', async () => {
   const settable = all.filter(({ text }) => itemsOf(text.lesson).length > 0);

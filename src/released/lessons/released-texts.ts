@@ -2,8 +2,9 @@
  * The texts with which Orrery's own lessons were released. Saved runs, progress, embeds and hand-ins name a lesson
  * without containing it, so they need these once it has been rewritten. `npm run lessons:keep` writes them.
  */
+
 import type { LessonSignature } from '../../lessons/format/homework.ts';
-import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { Lesson, Stop } from '../../lessons/format/lesson.ts';
 import { translated } from '../../lessons/format/overlay.ts';
 
 export interface ReleasedText {
@@ -35,9 +36,23 @@ export const lessonIn = ({ lesson, phrases }: ReleasedText, language: string): L
 
 /** Whether two lessons differ at most in their wording, so that work in one can go on in the other. */
 export function playAlike(one: Lesson, other: Lesson): boolean {
-  const withoutWords = ({ cluster, vary, files, stops }: Lesson): string =>
-    JSON.stringify([cluster, vary, files, translated(stops, () => '')]);
-  return withoutWords(one) === withoutWords(other);
+  const playOf = ({ cluster, vary, files, stops }: Lesson): string =>
+    JSON.stringify([cluster, vary, files, stops.map(withoutWording)], comparable);
+  return playOf(one) === playOf(other);
+}
+
+/** Without its sentences, and without the fields that only describe them. */
+function withoutWording(stop: Stop): unknown {
+  const { assumes: _, tasks, goal, ...rest } = translated(stop, () => '');
+  const blank = { told: undefined, touch: undefined };
+  return { ...rest, tasks: tasks?.map((task) => ({ ...task, ...blank })), goal: goal && { ...goal, ...blank } };
+}
+
+/** The order of fields does not matter, and a condition that is not strict need not say so. */
+function comparable(key: string, value: unknown): unknown {
+  if (key === 'strict' && value === false) return undefined;
+  if (value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 /** The text in which a place was saved. Of several with its revision, that is taken to be the newest. */

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Conditions, Where } from '../../model/steps/conditions.ts';
-import { seemsToRun } from '../../released/lessons/old-rules/typed-line.ts';
+import { seemsToRun } from '../../model/steps/typed-line.ts';
 import { hasFields } from './fields.ts';
 import { Performer, stepHostOf } from './performer.ts';
 import { Watch } from './watch.ts';
@@ -148,10 +148,10 @@ describe('in a cluster', () => {
     [{ ran: 'mv' }, true],
     [{ ran: 'mv', strict: true }, false],
     [{ ran: 'kubectl scale' }, false],
-    [{ ran: 'kubectl scale', legacy: true }, true],
+    [{ ran: 'kubectl scale', literal: true }, true],
     [{ ran: 'kubectl scale', strict: true }, false],
     [{ ran: 'kubectl drain', contains: 'kind-worker drained' }, false],
-    [{ ran: 'kubectl drain', legacy: true, contains: 'kind-worker drained' }, true],
+    [{ ran: 'kubectl drain', literal: true, contains: 'kind-worker drained' }, true],
     [{ ran: 'kubectl drain', strict: true, contains: 'kind-worker drained' }, false],
     [{ ran: 'kubectl drain --dry-run', strict: true, contains: 'kind-worker drained' }, true],
     [{ output: 'web scaled' }, true],

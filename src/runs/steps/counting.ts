@@ -12,14 +12,14 @@ import { fieldAt, hasFields } from './fields.ts';
 export function objectsOf(
   cluster: SimulatedCluster,
   which: string,
-  { namespace = 'default', where, strict, legacy }: Condition = {},
+  { namespace = 'default', where, strict, literal }: Condition = {},
   start?: SimulatedCluster,
 ): KubernetesObject[] {
   const [kind = '', name] = which.split('/');
   return cluster
     .list(kind, namespace === '*' ? undefined : namespace)
     .filter((object) => name === undefined || object.metadata.name === name)
-    .filter((object) => hasFields(strict ? inEffect(cluster, object, start) : object, where, legacy));
+    .filter((object) => hasFields(strict ? inEffect(cluster, object, start) : object, where, literal));
 }
 
 /** An object as it takes effect: a tainted node is unschedulable, and a paused Deployment has the template that it runs. */

@@ -17,9 +17,6 @@ const UNKNOWN = -1;
 const NEWCOMER = 'newcomer';
 const NEWCOMER_SPEC = { containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.10' }] };
 
-export const isTriedInCopy = ({ reaches, connects, can, succeeds, any = [], not = [] }: Condition): boolean =>
-  (reaches ?? connects ?? can ?? succeeds) !== undefined || [...any, not].flat().some(isTriedInCopy);
-
 export function logLines(cluster: SimulatedCluster, pods: string, condition: Condition): number {
   return podsOf(cluster, pods, condition)
     .flatMap(({ metadata: { namespace = '', name = '' } }) =>

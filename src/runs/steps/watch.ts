@@ -2,9 +2,15 @@ import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
 import { type LineSummary, summaryOf } from '../../model/protocol/ran-line.ts';
-import { type Condition, type Conditions, MEASURES, type Measure } from '../../model/steps/conditions.ts';
+import {
+  type Condition,
+  type Conditions,
+  isTriedInCopy,
+  MEASURES,
+  type Measure,
+} from '../../model/steps/conditions.ts';
 import { commandLine, outputLine, type PrintedLine } from '../../model/steps/printed-lines.ts';
-import { countsAsTyped } from '../../released/lessons/old-rules/typed-line.ts';
+import { countsAsTyped } from '../../model/steps/typed-line.ts';
 import {
   appsOf,
   ask,
@@ -20,7 +26,7 @@ import {
 } from './counting.ts';
 import { isWithin } from './fields.ts';
 import { permissionsBeyond } from './permissions.ts';
-import { allowed, files, isTriedInCopy, logLines, reached, succeeded, TEST_REQUESTS } from './probes.ts';
+import { allowed, files, logLines, reached, succeeded, TEST_REQUESTS } from './probes.ts';
 import { linesThatRan } from './ran.ts';
 import {
   commandsSince,
@@ -175,7 +181,7 @@ export class Watch {
     },
     writes: (which, condition) => {
       const now = objectsOf(this.cluster, which, condition)[0]?.metadata;
-      const before = condition.legacy ? now : objectsOf(this.start, which, condition)[0]?.metadata;
+      const before = condition.fromFirstLook ? now : objectsOf(this.start, which, condition)[0]?.metadata;
       // The page makes a new watch for each look, which then knows only the start and the present.
       const seen = this.versions.get(which) ?? new Set([before?.resourceVersion]);
       if (before !== undefined && before.uid !== now?.uid) seen.add(undefined);
@@ -211,7 +217,7 @@ export class Watch {
     output: (wanted, { latest, strict }) =>
       outputSince(this.cluster, this.oldText, latest).filter((line) => printsText(line, wanted, strict)).length,
     ran: (_, condition) => {
-      if (!condition.legacy) return linesThatRan(this.cluster, this.oldText, condition);
+      if (!condition.literal) return linesThatRan(this.cluster, this.oldText, condition);
       const typed = commandsSince(this.cluster, this.oldText, condition.latest);
       return typed.filter((one) => countsAsTyped(one, condition)).length;
     },

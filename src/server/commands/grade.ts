@@ -23,7 +23,6 @@ import { TEXT } from '../../lessons/homework/homework-text.ts';
 import { readLesson } from '../../lessons/read/read.ts';
 import type { Allowance } from '../../model/work.ts';
 import { loadReleasedTexts } from '../../released/lessons/load-released.ts';
-import { withFormerStarts } from '../../released/lessons/old-rules/starts.ts';
 import { versionOfHandIns } from '../../released/lessons/released-homework.ts';
 import { EXAMPLES } from './examples.ts';
 import { contentAt, reportOf, textAt } from './files.ts';
@@ -111,7 +110,7 @@ async function lessonAt(path: string): Promise<{ readonly lesson: Lesson; readon
   if (named !== undefined) return { lesson: named, id: path };
   const text = contentAt(path, MAX_LESSON_BYTES);
   const read = typeof text === 'string' ? readLesson(text, EXAMPLES) : { mistakes: [text] };
-  if ('lesson' in read) return { lesson: withFormerStarts(read.lesson), id: nameOfOriginal(read.lesson) };
+  if ('lesson' in read) return { lesson: read.lesson, id: nameOfOriginal(read.lesson) };
   for (const finding of read.mistakes) fail(reportOf(path, finding));
   return undefined;
 }

@@ -11,7 +11,7 @@ import {
   listening,
   type Observer,
 } from '../../lessons/prove/proof.ts';
-import { lineIn, readGivenLesson, readLesson } from '../../lessons/read/read.ts';
+import { lineIn, readLesson } from '../../lessons/read/read.ts';
 import { reviewOf } from '../../lessons/review/review.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
@@ -29,8 +29,6 @@ export interface Checking {
   /** How many seeds are left out before the first one. */
   readonly skipped?: number;
   readonly examples?: Files;
-  /** It comes with Orrery, and so follows today's rules without saying so. */
-  readonly isOwn?: boolean;
   /** Hears the first seed. */
   readonly hear?: Listener;
   /** With these, the pictures and the requests of the first seed are checked too. */
@@ -43,8 +41,8 @@ const LISTED_SEEDS = 5;
 
 /** All that is wrong with the text of a lesson, by line. What goes wrong with many seeds is said once. */
 export function findingsOf(text: string, checking: Checking): Finding[] {
-  const { seeds, skipped = 0, examples, hear, views, allowanceFor, isOwn } = checking;
-  const read = (isOwn ? readLesson : readGivenLesson)(text, examples);
+  const { seeds, skipped = 0, examples, hear, views, allowanceFor } = checking;
+  const read = readLesson(text, examples);
   if ('mistakes' in read) return read.mistakes.map(({ line, what }) => ({ line, what }));
   const { lesson } = read;
   const limit = USUAL_LIMIT * (lesson.stops.length > USUAL_STOPS ? 2 : 1);
@@ -87,13 +85,13 @@ interface Seen {
 /** What is wrong with the pictures, or else with the requests: who never exists, what is guessed, and what is lost. */
 function seenIn(text: string, lesson: Lesson, cluster: SimulatedCluster, views: Views): Seen {
   const pictures = new PictureCheck(lesson, watchCluster(cluster), views);
-  const audit = /"users":|"ask"|Probe/.test(JSON.stringify(lesson)) ? new TrafficAudit() : undefined;
+  const audit = new TrafficAudit();
   return {
-    observers: audit ? [pictures, { onTime: () => audit.look(cluster) }] : [pictures],
+    observers: [pictures, { onTime: () => audit.look(cluster) }],
     findings: () =>
       pictures.flaws.length > 0
         ? pictures.flaws.map(([path, what]) => ({ line: lineIn(text, path), what }))
-        : (audit?.findings(cluster).map((finding) => withLine(text, finding)) ?? []),
+        : audit.findings(cluster).map((finding) => withLine(text, finding)),
   };
 }
 
@@ -109,15 +107,15 @@ function withLine(text: string, { mentions, ...finding }: TrafficFinding): Findi
  * A lesson whose tasks have points is probably meant as homework, so it gets notes of what that check would find.
  */
 export function findingsInFairness(text: string, examples?: Files, isHomework = false): Finding[] {
-  const read = readGivenLesson(text, examples);
+  const read = readLesson(text, examples);
   if (!('lesson' in read)) return [];
   const { lesson } = read;
   loadAllParts();
   const findingOf = (doubt: Doubt): Finding => ({
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
     what: textOfDoubt(doubt),
-    // A teacher may well want one step to build on another.
-    ...((!isHomework || doubt.kind === 'builds-on' || doubt.isLenient) && { level: 'warning' }),
+    // A teacher may well want one step to build on another, or students to write a file themselves.
+    ...((!isHomework || ['builds-on', 'unlisted'].includes(doubt.kind) || doubt.isLenient) && { level: 'warning' }),
   });
   const findings = reviewOf({ lesson, isHomework, triesFixes: true }).doubts.map(findingOf);
   if (isHomework || !lesson.stops.some(({ tasks }) => tasks?.some(({ points }) => points))) return findings;

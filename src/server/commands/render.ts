@@ -5,7 +5,7 @@ import { FONT_FACES } from '../../client/export/fonts.ts';
 import { type SvgFileOptions, svgOf } from '../../client/export/svg.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
 import { ofSetback } from '../../lessons/prove/proof.ts';
-import { lineIn, readGivenLesson } from '../../lessons/read/read.ts';
+import { lineIn, readLesson } from '../../lessons/read/read.ts';
 import { StopError } from '../../lessons/walk/lesson-steps.ts';
 import { MAP_LAYERS, parseLayers } from '../../model/map-layers.ts';
 import { isRunText } from '../../model/runs/run.ts';
@@ -216,7 +216,7 @@ function read(path: string, file: number): string {
 }
 
 async function ofLesson(text: string, overrides: ClusterOptions, wanted: Wanted): ReturnType<typeof pictureOf> {
-  const read = readGivenLesson(text, EXAMPLES);
+  const read = readLesson(text, EXAMPLES);
   if ('mistakes' in read) throw new PictureError(read.mistakes.map(({ line, what }) => ({ file: 0, line, what })));
   const lesson = { ...read.lesson, cluster: { ...read.lesson.cluster, ...overrides } };
   try {

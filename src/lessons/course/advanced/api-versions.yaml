@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: API versions and custom kinds
@@ -74,9 +74,11 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
+    assumes: { intro: [shop] }
     intro: You are rebuilding the shop in a new cluster, from a file that has worked for years. Its first line names the version of the API that it was written for.
     tasks:
       - text: Apply the file.
+        told: [shop]
         until: { output: no matches for kind }
         solution:
           - write:
@@ -105,12 +107,14 @@ stops:
   - name: More than a new first line
     edit: shop.yaml
     speed: 2
+    assumes: { intro: [shop, requests], say: [shop, requests] }
     intro: Fields can change between versions too. In `apps/v1`, a Deployment has to say which pods are its own.
     example: |
       spec:
         selector: { matchLabels: { app: shop } }
     tasks:
       - text: Bring the file up to date, and open the shop.
+        told: [shop]
         until:
           - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 2 } } }
           - { endpoints: shop }
@@ -144,6 +148,7 @@ stops:
   - name: A kind of your own
     edit: [definition.yaml, sale.yaml]
     mark: 'kind: Sale'
+    assumes: { say: [2] }
     intro: The same error appears for a kind that the cluster has never heard of. A CustomResourceDefinition (CRD) adds one. This one adds the kind `Sale`.
     question:
       ask: 'You install only a CRD, and create an object of its kind with `replicas: 4`. What does the cluster do?'
@@ -161,10 +166,12 @@ stops:
         text: The Sale exists, and there are still two pods.
     tasks:
       - text: Apply `definition.yaml`.
+        told: [CustomResourceDefinition]
         until: { objects: CustomResourceDefinition/sales.shop.example, where: { status.conditions.Established.status: true } }
         solution: [kubectl apply -f definition.yaml]
       - text: Apply `sale.yaml`, and run `kubectl get sales`.
         target: false
+        told: [kubectl get, Sale]
         until:
           - { ran: kubectl get, strict: true, contains: summer }
           - { objects: Sale/summer }
@@ -220,6 +227,7 @@ stops:
     example: kubectl explain sale.spec
     tasks:
       - text: Store a second Sale named `winter`, with the largest discount that is allowed.
+        told: [winter, Sale]
         until:
           - { objects: Sale/winter, where: { spec.percent: 50 } }
           - { objects: Sale/summer }

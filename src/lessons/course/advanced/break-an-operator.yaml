@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Break an operator, then build your own
@@ -219,6 +219,7 @@ stops:
       - wait: { requests: ended, count: 3.. }
     edit: role.yaml
     speed: 5
+    assumes: { intro: [berlin] }
     intro: Berlin has pods but no Service. An operator calls the API as its ServiceAccount, and may do only what its role allows.
     tasks:
       - text: Read the end of the operator's log.
@@ -228,6 +229,7 @@ stops:
         solution: [kubectl logs deployment/shop-operator --tail=2]
       - text: In `role.yaml`, give it the same verbs for Services as for Deployments.
         mark: services
+        told: [berlin]
         until:
           - { objects: Service/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
           - { can: create services, as: 'system:serviceaccount:default:shop-operator' }
@@ -264,6 +266,7 @@ stops:
     prepare:
       - kubectl scale deployment shop-operator --replicas=0
     speed: 2
+    assumes: { intro: [shop, 3], say: [3] }
     intro: The operator has been stopped. The shop keeps running, because its pods do not need it.
     question:
       ask: A custom resource is changed while its operator is down. What happens when the operator returns?
@@ -282,6 +285,7 @@ stops:
       - text: Ask for three replicas.
         example: |
           kubectl patch shop berlin --type=merge -p '{"spec":{"replicas":3}}'
+        told: [Shop]
         until: { objects: Shop/berlin, where: { spec.replicas: 3 } }
         solution:
           - kubectl patch shop berlin --type=merge -p '{"spec":{"replicas":3}}'
@@ -289,6 +293,7 @@ stops:
         afterPrevious: true
         target: false
         example: kubectl scale deployment shop-operator --replicas=1
+        told: all
         until:
           - { pods: app=berlin, are: ready, count: 3 }
           - { pods: app=shop-operator, are: ready }
@@ -300,6 +305,7 @@ stops:
     shop: true
     edit: cost-saver.yaml
     mark: 'replicas:'
+    assumes: { intro: [shop, 2] }
     intro: To save money, a colleague has written a second operator. It gives every Shop one replica.
     question:
       ask: Two controllers want different numbers of replicas for the same Deployment. What happens?
@@ -322,9 +328,11 @@ stops:
 
   - name: End the fight
     speed: 2
+    assumes: { intro: [berlin, 3] }
     intro: Pods are started and stopped every few seconds. The log of each operator names the other.
     tasks:
       - text: Get Berlin three replicas that stay.
+        told: [berlin, replicas]
         until:
           - { pods: app=berlin, are: ready, count: 3 }
           - { pods: app=cost-saver, count: 0 }
@@ -343,6 +351,7 @@ stops:
       - kubectl create clusterrole shop-operator-jobs --verb=list,watch,create,patch,delete --resource=jobs
       - kubectl create clusterrolebinding shop-operator-jobs --clusterrole=shop-operator-jobs --serviceaccount=default:shop-operator
     edit: code.yaml
+    assumes: { intro: [shop], say: [shop] }
     intro: The garbage collector can delete children, but it cannot back up a Shop's orders. For such work, a deleted Shop gets `finalize` instead of `sync`, until that returns `finalized`. The code has `backup`, which makes a Job, and the role now allows Jobs.
     tasks:
       - text: Add `'Job'` to the children in `watches`, add this function at the end, and apply.
@@ -356,6 +365,7 @@ stops:
             own.children.push(backup(name));
             return { ...own, finalized };
           }
+        told: [Shop]
         until:
           - { objects: Shop/berlin, where: { metadata.finalizers: { length: 1 } } }
           - { logs: app=shop-operator, contains: [watching, Job] }
@@ -463,6 +473,7 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, perSecond: 1 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [berlin, shop, requests], say: [shop] }
     intro: The operator is down again, and Berlin is closing. Its customers have moved to your main shop.
     question:
       ask: You delete an object that has a finalizer, while its operator is down. What happens?
@@ -480,12 +491,14 @@ stops:
     tasks:
       - text: Delete the Shop.
         example: kubectl delete shop berlin --wait=false
+        told: [berlin]
         until: { objects: Shop/berlin, where: { metadata.deletionTimestamp: { exists: true } } }
         solution: [kubectl delete shop berlin --wait=false]
     say: There is no timeout. This is the usual reason for an object or a namespace that stays Terminating.
 
   - name: Let it go
     speed: 2
+    assumes: { say: [shop] }
     intro: You could remove the finalizer by hand, but then nobody would make the backup.
     tasks:
       - text: Let the deletion finish properly.
@@ -633,6 +646,7 @@ stops:
     edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
     speed: 2
     prepareReason: The last Shop is gone, so its operator makes way for yours.
+    assumes: { intro: [my-operator] }
     intro: These files make `my-operator` turn a Note into a ConfigMap. Turn the first four into your own idea, such as a Database or a nightly Report.
     tasks:
       - text: In `crd.yaml`, name your kind and its fields, and apply. Common types are `string`, `integer` and `boolean`.
@@ -673,6 +687,7 @@ stops:
           - kubectl apply -f crd.yaml
       - text: In `object.yaml`, describe one object of your kind, and apply.
         afterPrevious: true
+        told: all
         until:
           - { ran: kubectl apply object.yaml, strict: true }
           - not: { file: object.yaml, contains: "kind: Note\n" }
@@ -692,6 +707,7 @@ stops:
           - sleep 2; kubectl apply -f object.yaml
       - text: In `role.yaml`, allow your kind and each kind of child, and apply.
         afterPrevious: true
+        told: [my-operator]
         until: { writes: ClusterRole/my-operator }
         hints:
           - text: Replace `notes` twice. The comment lists the API group of each kind of child.
@@ -720,6 +736,7 @@ stops:
           - kubectl apply -f role.yaml
       - text: In `code.yaml`, change `watches`, return your children, and apply. For a new kind of child, type `const child = ` and press Ctrl-Space.
         afterPrevious: true
+        told: [my-operator, report]
         until:
           succeeds: >-
             kubectl logs deployment/my-operator | grep ' INFO .*: created ' | grep -v ' INFO Note '

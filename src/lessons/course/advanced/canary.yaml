@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Canary and blue-green releases
@@ -77,9 +77,11 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
+    assumes: { intro: [canary, shop, 3, requests], say: [canary, shop, 4, requests] }
     intro: The last release broke the shop for everyone. This time, a single pod of the new version joins the three old ones. Such a pod is called a canary.
     tasks:
       - text: Apply the file, and watch the page that the customers get.
+        told: [canary, shop]
         until:
           - { endpoints: shop, count: 4.. }
           - { objects: Deployment/canary, where: { status.readyReplicas: { atLeast: 1 } } }
@@ -89,6 +91,7 @@ stops:
 
   - name: The canary falls ill
     speed: 5
+    assumes: { intro: [canary, requests], say: [canary, 4, requests] }
     intro: 'The new version has a bug that shows only after a minute: it answers with errors.'
     question:
       ask: A canary without probes begins to answer with errors. What does Kubernetes do?
@@ -115,9 +118,11 @@ stops:
     view: idea/labels/Service/default/shop
     shop: true
     speed: 2
+    assumes: { intro: [shop, requests] }
     intro: The labels `track=stable` and `track=new` tell the two versions apart. A selector can choose just one of them.
     tasks:
       - text: 'Rescue the customers: `kubectl set selector service shop app=shop,track=stable`.'
+        told: [shop, selector track, stable]
         until:
           - { objects: Service/shop, where: { spec.selector.track: stable } }
           - { rules: shop, count: 3 }
@@ -150,6 +155,7 @@ stops:
       - users: { to: Gateway/default/web, host: shop.test, perSecond: 4 }
       - wait: { requests: answered, count: 20.. }
     prepareReason: The canary now runs a version without the bug.
+    assumes: { intro: [canary, requests], say: [canary, 3, requests] }
     intro: The bug is fixed, and you try again. The canary has its own Service now, and a Gateway's route sends it a tenth of the requests.
     question:
       ask: A route gives a canary the weight 10 of 100. You scale it up to as many pods as the old version. What share does it get?
@@ -167,6 +173,7 @@ stops:
         text: The canary has three pods, and the same share.
     tasks:
       - text: Run `kubectl scale deployment canary --replicas=3`.
+        told: all
         until:
           - { endpoints: canary, count: 3 }
           - { objects: Deployment/canary, where: { spec.replicas: 3 } }
@@ -176,6 +183,7 @@ stops:
   - name: Release it
     view: idea/cluster
     edit: route.yaml
+    assumes: { intro: [requests], say: [shop] }
     intro: The new version has served its tenth without a single error.
     tasks:
       - text: Send every customer to the new version. Keep the old pods running, in case you have to go back.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Custom resources and operators
@@ -162,6 +162,7 @@ stops:
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
     edit: shop.yaml
+    assumes: { intro: [shop], say: [shop] }
     intro: Your shop took a Deployment and a Service. Twenty more towns want one, and you would rather write six lines for each.
     tasks:
       - text: Apply the file, and see what the cluster makes of it.
@@ -172,9 +173,11 @@ stops:
   - name: Define the kind
     edit: crd.yaml
     mark: 'kind: Shop'
+    assumes: { say: [shop] }
     intro: A CustomResourceDefinition, or CRD, adds a kind to the API. It gives the kind's names, and a schema for its fields.
     tasks:
       - text: Apply the definition.
+        told: [CustomResourceDefinition]
         until: { objects: CustomResourceDefinition/shops.example.com }
         solution: [kubectl apply -f crd.yaml]
       - text: Ask kubectl about the new kind.
@@ -186,6 +189,7 @@ stops:
 
   - name: The first Shop
     edit: shop.yaml
+    assumes: { intro: [berlin, shop, 2], say: [shop] }
     intro: The Shop `berlin` asks for two replicas.
     question:
       ask: A cluster has only the CRD of a kind. You create an object of it with `replicas` set to 2. What happens?
@@ -203,6 +207,7 @@ stops:
     tasks:
       - text: Apply the Shop again.
         target: false
+        told: all
         until: { objects: Shop/berlin }
         solution: [kubectl apply -f shop.yaml]
     say: An object of a custom kind is called a custom resource. By itself it is only data.
@@ -210,6 +215,7 @@ stops:
   - name: Checked, but not acted on
     edit: shop.yaml
     mark: replicas
+    assumes: { intro: [shop, 50] }
     intro: Nobody reads the Shop yet. The API server does check it, though, and the schema allows at most five replicas.
     tasks:
       - text: Ask for 50 replicas, and apply the file.
@@ -241,9 +247,11 @@ stops:
     edit: operator.yaml
     speed: 2
     prepareReason: The Shop asks for two replicas again, which the schema allows.
+    assumes: { say: [shop] }
     intro: An operator is a controller for a custom kind. It is an ordinary pod, with code that watches Shops and permission to create their parts.
     tasks:
       - text: Scroll through the operator's parts, and apply them.
+        told: [controller, code]
         until:
           - { pods: app=berlin, are: ready, count: 2 }
           - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
@@ -263,6 +271,7 @@ stops:
     touch: [remove/Service/default/berlin]
     prepare:
       - sleep 15
+    assumes: { intro: [berlin] }
     intro: A colleague is tidying up, and does not know who made the Service `berlin`.
     question:
       ask: An operator has created a Service for a custom resource. Somebody deletes that Service. What happens?
@@ -279,6 +288,7 @@ stops:
       evidence: { text: 'The operator found one child too few, and created it.' }
     tasks:
       - text: In the picture, click the bin on the Service to delete it.
+        told: [berlin]
         until: { objects: Service/berlin, are: new, where: { metadata.ownerReferences.0.kind: Shop } }
         solution: [kubectl delete service berlin]
     say: It is the same loop that replaces the pods of a Deployment.
@@ -287,9 +297,11 @@ stops:
     view: idea/cluster
     edit: shop.yaml
     speed: 2
+    assumes: { intro: [berlin, shop, lisbon, 3, requests], say: [shop] }
     intro: Berlin is closing, and Lisbon is opening.
     tasks:
       - text: Open a Shop named `lisbon`, with three replicas.
+        told: [lisbon, berlin, replicas, Shop]
         until:
           - { pods: app=lisbon, are: ready, count: 3 }
           - { objects: Shop/lisbon, where: { spec.replicas: 3 } }
@@ -307,6 +319,7 @@ stops:
                   replicas: 3
           - kubectl apply -f shop.yaml
       - text: Remove everything that belongs to Berlin, with one command.
+        told: [berlin]
         until:
           - { objects: Shop/berlin, count: 0 }
           - { pods: app=berlin, count: 0 }

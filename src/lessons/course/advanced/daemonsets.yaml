@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: DaemonSets
@@ -66,13 +66,16 @@ stops:
       - kubectl uncordon kind-worker2
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [nodes], say: [nodes, placement] }
     intro: An order is lost, and so is its log. A log agent reads only its own node, and both agents landed on the same one. A DaemonSet runs one pod per node.
     docker: 'In Swarm, this is `mode: global`.'
     tasks:
       - text: Remove the old agents with `kubectl delete deployment logs`.
+        told: all
         until: { objects: Deployment/logs, count: 0 }
         solution: [kubectl delete deployment logs]
       - text: Change `kind` to `DaemonSet`, delete the line with `replicas`, and apply the file.
+        told: [agent, DaemonSet]
         until: { objects: DaemonSet/log-agent, where: { status.numberReady: 2 } }
         hints:
           - when: { output: spec.replicas, latest: true }
@@ -104,6 +107,7 @@ stops:
     prepare:
       - kubectl delete deployment log-agent --ignore-not-found
     prepareReason: The DaemonSet does its job now.
+    assumes: { intro: [nodes], say: [nodes] }
     intro: Business is good, and you rent a third machine. Nobody remembers the log agent.
     tasks:
       - text: Press "Add a node".
@@ -115,6 +119,7 @@ stops:
   - name: A closed node
     view: idea/cluster
     speed: 2
+    assumes: { intro: [shop, kind-worker, nodes, placement], say: [nodes, placement, requests] }
     intro: Before repairs, you close a node to new pods with `kubectl cordon`. The shop's pods can no longer start there.
     question:
       ask: You cordon a node, and delete a DaemonSet's pod on it. What happens to the replacement?
@@ -135,14 +140,17 @@ stops:
       pod: { pods: app=log-agent, node: kind-worker, take: metadata.name }
     tasks:
       - text: Run `kubectl cordon kind-worker`.
-        until: &closed { objects: Node/kind-worker, where: { spec.unschedulable: true } }
+        told: all
+        touch: false
+        until: { objects: Node/kind-worker, where: { spec.unschedulable: true } }
         solution: [kubectl cordon kind-worker]
       - text: Click the agent's pod on the node `kind-worker` to delete it.
         afterPrevious: true
+        told: all
         until:
           - { pods: $pod, count: 0 }
           - { pods: app=log-agent, node: kind-worker, are: ready }
-          - *closed
+          - { strict: true, objects: Node/kind-worker, where: { spec.unschedulable: true } }
         solution: [kubectl delete pod $pod]
     say: A cordon is a taint, and the pods of a DaemonSet get a toleration for it automatically.
 
@@ -151,6 +159,7 @@ stops:
     prepare:
       - kubectl uncordon kind-worker
     prepareReason: The repairs are done.
+    assumes: { intro: [payment, kind-worker2, nodes], say: [kind-worker2, nodes] }
     intro: The payment team takes over a node, and marks it with a taint of its own.
     question:
       ask: A node gets your own taint with the effect `NoExecute`. What happens to a DaemonSet's pod on it?
@@ -168,6 +177,7 @@ stops:
         text: The node `kind-worker2` has no agent, and none is waiting.
     tasks:
       - text: Run `kubectl taint node kind-worker2 payments:NoExecute`.
+        told: [kind-worker2, taints]
         until:
           - { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } }
           - { pods: app=log-agent, node: kind-worker2, count: 0 }
@@ -181,6 +191,7 @@ stops:
     speed: 2
     prepare:
       - sleep 5
+    assumes: { intro: [payment, nodes, placement] }
     intro: The payment logs are the ones that you need most. Another app gets onto nodes with the taint `gpu` like this.
     example: |
       spec:
@@ -189,6 +200,7 @@ stops:
         containers:
     tasks:
       - text: Get an agent onto the payment node. The taint has to stay.
+        told: [agent, Node]
         until:
           - { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } }
           - { pods: app=log-agent, node: kind-worker2, are: ready }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Drains and disruption budgets
@@ -61,10 +61,12 @@ stops:
       - kubectl uncordon kind-worker2
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 20.. }
+    assumes: { intro: [shop, kind-worker, 3, nodes, placement, requests], say: [shop, 3, requests] }
     intro: The node with all three shop pods needs a new kernel. A drain closes a node to new pods, and evicts those that it has. This shop takes 15 seconds to start.
     introIf: { pods: app=shop, node: kind-worker, count: 3 }
     tasks:
       - text: Run `kubectl drain kind-worker --ignore-daemonsets`, and keep an eye on the customers.
+        told: [shop, kind-worker]
         until:
           - { pods: app=shop, node: kind-worker2, are: ready, count: 3 }
           - { pods: app=shop, node: kind-worker, count: 0 }
@@ -75,6 +77,7 @@ stops:
     sayIf: { requests: unanswered }
 
   - name: The node is back
+    assumes: { intro: [kind-worker, 3, nodes, placement], say: [shop, nodes, placement, requests] }
     intro: The repair is done. `kubectl uncordon` opens the node to pods again.
     question:
       ask: You uncordon a drained node. How many of the app's three pods return to it?
@@ -92,6 +95,7 @@ stops:
         text: The node is open, and still empty.
     tasks:
       - text: Run `kubectl uncordon kind-worker`.
+        told: [kind-worker]
         until: { objects: Node/kind-worker, where: { spec.unschedulable: { exists: false } } }
         solution: [kubectl uncordon kind-worker]
     say: Now the whole shop is on the second node, which needs the same repair.
@@ -104,13 +108,16 @@ stops:
     mark: minAvailable
     touch: [drain]
     speed: 5
+    assumes: { intro: [nodes, placement], say: [shop, placement, requests] }
     intro: A PodDisruptionBudget says how many pods have to stay ready. A drain must ask it before each eviction.
     tasks:
       - text: Apply the budget.
+        told: [PodDisruptionBudget]
         until: &budget { objects: PodDisruptionBudget/shop, where: { status.desiredHealthy: { atLeast: 2 }, status.expectedPods: { atLeast: 1 } } }
         solution: [kubectl apply -f budget.yaml]
       - text: Drain the second node. Errors in the terminal only mean "not yet".
         afterPrevious: true
+        told: [Node, PodDisruptionBudget]
         until:
           - { pods: app=shop, node: kind-worker, are: ready, count: 3.. }
           - { pods: app=shop, node: kind-worker2, count: 0 }
@@ -125,6 +132,7 @@ stops:
   - name: How safe is it?
     view: idea/drain/Node/kind-worker
     speed: 2
+    assumes: { intro: [shop, 3], say: [3, nodes] }
     intro: A colleague trusts the budget, and wants to restart the shop quickly.
     question:
       ask: A budget keeps two of three pods ready. You run `kubectl delete` on all three. How many are deleted?
@@ -142,6 +150,7 @@ stops:
         text: The number of ready pods fell below the budget’s minimum.
     tasks:
       - text: Run `kubectl delete pods -l app=shop`.
+        told: all
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: new }
@@ -157,11 +166,13 @@ stops:
       - sed 's/ 2$/ 3/' budget.yaml | kubectl apply -f -
       - sleep 5
     prepareReason: The second node is repaired, and the owner has raised the budget to three.
+    assumes: { intro: [kind-worker, 3, nodes, placement], say: [placement] }
     intro: After that scare, the owner insists on three ready pods at all times. And the first node needs another repair.
     example: kubectl drain kind-worker --ignore-daemonsets
     tasks:
       - text: Drain `kind-worker` without lowering the budget. Ctrl-C stops a drain that waits.
         target: false
+        told: [kind-worker]
         until:
           - &three { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: { atLeast: 3 }, status.expectedPods: { atLeast: 1 } } }
           - { pods: app=shop, node: kind-worker, count: 0 }

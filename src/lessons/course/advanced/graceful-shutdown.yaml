@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Graceful shutdown
@@ -84,9 +84,11 @@ stops:
       - sleep 40
       - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: The shop has a readiness probe, and its new pod always starts before the old one stops. Yet some customers see an error at every release.
     tasks:
       - text: Run `kubectl rollout restart deployment shop`, and watch the customers.
+        told: all
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
         always:
           - holds: { pods: app=shop, are: ready }
@@ -101,9 +103,11 @@ stops:
     touch: [replace]
     prepare:
       - sleep 5
+    assumes: { intro: [requests], say: [nodes, placement, requests] }
     intro: The requests get lost while the old pod stops. Take a closer look at that moment.
     tasks:
       - text: Press "Replace the pod", and watch the old pod's last seconds.
+        told: all
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
         always:
           - holds: { pods: app=shop, are: ready }
@@ -136,6 +140,7 @@ stops:
                         periodSeconds: 1
                       lifecycle:
                         preStop: { sleep: { seconds: 3 } }
+    assumes: { intro: [requests] }
     intro: The picture still shows the last release. A `preStop` hook runs before the app is told to stop, and the one in this file just waits for three seconds.
     question:
       ask: You add a `preStop` wait to a Deployment. Does the rollout that this starts lose requests?
@@ -161,9 +166,11 @@ stops:
     touch: [replace]
     prepare:
       - sleep 5
+    assumes: { intro: [requests], say: [requests] }
     intro: During the wait, the app knows nothing of its end, and keeps answering.
     tasks:
       - text: Press "Replace the pod" again.
+        told: all
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
         always:
           - holds: { pods: app=shop, are: ready }
@@ -182,6 +189,7 @@ stops:
       - sleep 40
       - users: { to: Service/default/photos, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
+    assumes: { intro: [requests] }
     intro: The request to stop is the signal SIGTERM, and the photo server ignores it. Its grace period is 5 seconds instead of the usual 30.
     docker: The grace period is `docker stop --timeout`.
     question:
@@ -200,6 +208,7 @@ stops:
         text: SIGKILL came after five seconds.
     tasks:
       - text: Press "Replace the pod".
+        told: all
         until: [{ pods: app=photos, are: old, count: 0 }, { pods: app=photos, are: leaving, count: 0 }, { pods: app=photos, are: ready }]
         solution: [kubectl rollout restart deployment photos]
     say: A killed app cannot finish its work. The grace period has to cover both the `preStop` wait and the app's own clean-up.
@@ -216,6 +225,7 @@ stops:
       - users: { to: Service/default/checkout, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     prepareReason: The photo server has made room for the checkout.
+    assumes: { intro: [shop, checkout, requests] }
     intro: The checkout loses requests too, and each one is an order. Read its whole file before you copy the shop's hook.
     example: |
       image: orrery/shop:1.1
@@ -223,6 +233,7 @@ stops:
         preStop: { sleep: { seconds: 3 } }
     tasks:
       - text: Make the checkout wait at least two seconds before it stops.
+        told: [checkout]
         until:
           - { pods: app=checkout, are: old, count: 0 }
           - { pods: app=checkout, are: leaving, count: 0 }
@@ -261,6 +272,7 @@ stops:
           - kubectl apply -f checkout.yaml
       - text: The old pod had no hook yet. Try yours with `kubectl rollout restart deployment checkout`.
         afterPrevious: true
+        told: [checkout]
         until:
           - { pods: app=checkout, are: leaving, where: { spec.containers.0.lifecycle.preStop: { exists: true } } }
           - { pods: app=checkout, are: ready }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Helm
@@ -65,14 +65,17 @@ stops:
       - mkdir -p chart/templates && mv Chart.yaml values.yaml chart && mv shop.yaml chart/templates
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 4.. }
+    assumes: { intro: [shop, requests] }
     intro: 'You open a branch abroad. Its customers are waiting, and its cluster is empty. Luckily the shop comes as a chart: manifests with blanks, which Helm fills with values.'
     example: |
       replicas: {{ .Values.replicas }}
     tasks:
       - text: 'See what you can set: `helm show values ./chart`.'
+        told: all
         until: { ran: helm show values, strict: true }
         solution: [helm show values ./chart]
       - text: Run `helm install shop ./chart --set replicas=3,greeting=Bonjour`.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.env.0.value: Bonjour } }
           - { load: failing, count: 0 }
@@ -85,6 +88,7 @@ stops:
 
   - name: A new version
     speed: 2
+    assumes: { intro: [shop], say: [2] }
     intro: Version 1.1 is out. `helm upgrade` fills the blanks again, and applies the result.
     question:
       ask: You installed a chart with `--set replicas=3`, and upgrade it with only `--set tag=1.1`. How many replicas does it have?
@@ -102,6 +106,7 @@ stops:
         text: One pod is left, and it no longer speaks French.
     tasks:
       - text: Run `helm upgrade shop ./chart --set tag=1.1`.
+        told: [shop]
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: ready }
@@ -113,6 +118,7 @@ stops:
 
   - name: Go back
     speed: 2
+    assumes: { intro: [shop, 2], say: [2, 3] }
     intro: The install was revision 1, and the upgrade was revision 2.
     question:
       ask: A release is at revision 2, and you roll it back to revision 1. What does its history list then?
@@ -130,6 +136,7 @@ stops:
         text: The last line says `Rollback to 1`.
     tasks:
       - text: Run `helm rollback shop 1`.
+        told: [helm rollback, shop]
         until:
           - { ran: helm rollback, strict: true }
           - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.env.0.value: Bonjour } }
@@ -137,12 +144,14 @@ stops:
         solution: [helm rollback shop 1]
       - text: Run `helm history shop`.
         mark: Rollback to
+        told: [helm history]
         until: { ran: helm history, strict: true, contains: Rollback }
         solution: [helm history shop]
     say: Three pods say "Bonjour" again. A rollback restores the manifests, but never your data.
 
   - name: Upgrade with care
     speed: 2
+    assumes: { intro: [3] }
     intro: With `--reuse-values`, an upgrade starts from the values that the release has now. Teams usually keep theirs in a file, and pass it with `-f`.
     tasks:
       - text: Upgrade to version 1.1, and keep the three pods and the greeting.
@@ -164,6 +173,7 @@ stops:
     speed: 5
     prepare:
       - helm repo add orrery https://charts.orrery.example
+    assumes: { intro: [shop] }
     intro: The shop needs Redis for its baskets. Most charts are written by others, and come from a repository. One named `orrery` has been added with `helm repo add`.
     docker: A repository is to charts what Docker Hub is to images.
     example: helm search repo orrery

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Kustomize
@@ -66,6 +66,7 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 8.. }
+    assumes: { intro: [shop, 3] }
     intro: 'Somebody applied the test files to the real shop. With Kustomize there are no copies to mix up: one base, and an overlay that lists only what differs.'
     example: |
       # base/shop.yaml
@@ -76,6 +77,7 @@ stops:
     tasks:
       - text: The overlay for the real shop asks for three replicas. Apply it.
         mark: count
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 3 }
           - &applied { succeeds: kubectl diff -k . }
@@ -94,6 +96,7 @@ stops:
           - kubectl apply -k .
       - text: 'See what was sent to the cluster: `kubectl kustomize`.'
         mark: 'replicas:'
+        told: all
         until: { ran: kubectl kustomize, strict: true }
         solution: [kubectl kustomize]
     say: kubectl merged the two on your computer, and sent ordinary manifests. The base still says one replica.
@@ -114,6 +117,7 @@ stops:
               - name: shop-config
                 behavior: merge
                 literals: [GREETING=Welcome to the real shop]
+    assumes: { intro: [requests], say: [3] }
     intro: Customers still read "Do not order!" That greeting comes from a ConfigMap which Kustomize generates, and the overlay now replaces it.
     question:
       ask: Pods read a generated ConfigMap as variables. You change a value and apply the overlay. When do they get it?
@@ -131,6 +135,7 @@ stops:
         text: All three pods were replaced.
     tasks:
       - text: Apply the overlay.
+        told: [ConfigMap]
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: ready, count: 3 }
@@ -172,6 +177,7 @@ stops:
                 literals: [GREETING=Welcome to the real shop]
             images:
               - { name: web, newTag: '1.1' }
+    assumes: { say: ['1.0'] }
     intro: "`images` swaps the tag of an image. A colleague wrote the container's name, `web`, where the image's name belongs."
     question:
       ask: An overlay names an image that the base does not use. What happens when you apply it?
@@ -189,6 +195,7 @@ stops:
         text: The terminal says `unchanged`, and the pods still run 1.0.
     tasks:
       - text: Apply the overlay as it is.
+        told: [web]
         until: { ran: kubectl apply -k, strict: true }
         solution:
           - write:
@@ -210,6 +217,7 @@ stops:
     edit: kustomization.yaml
     speed: 2
     example: *container
+    assumes: { intro: [4, requests] }
     intro: The customers are waiting for version 1.1, and the weekend needs a fourth pod. Other teams use the base, so it has to stay as it is.
     tasks:
       - text: Run four pods of version 1.1, and change only the overlay.

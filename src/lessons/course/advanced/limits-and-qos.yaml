@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Limits and QoS classes
@@ -84,9 +84,11 @@ stops:
       - sleep 65
       - users: { to: Service/default/shop, perSecond: 1 }
       - wait: { requests: ended, count: 4.. }
+    assumes: { intro: [shop, requests], say: [nodes] }
     intro: Today the shop runs as a single pod. It serves everyone, but at half speed. Nothing has crashed, and no log shows an error.
     tasks:
       - text: Find its CPU limit with `kubectl describe pod shop`.
+        told: [kubectl]
         until: { ran: kubectl, strict: true, contains: 300m }
         solution: [kubectl describe pod shop]
     say: A limit is the most that a container may use, even on an idle node.
@@ -96,10 +98,12 @@ stops:
     shop: true
     touch: [cpu]
     speed: 5
+    assumes: { intro: [shop] }
     intro: Look inside the pod. The shop wants more CPU than its limit allows.
     docker: Limits are `docker run --cpus` and `--memory`.
     tasks:
       - text: Drag the CPU limit above what the shop wants.
+        told: [shop]
         until: { pods: shop, where: { spec.containers.0.resources.limits.cpu: { above: 600m } } }
         solution:
           - |-
@@ -109,6 +113,7 @@ stops:
   - name: Saving memory
     touch: [memory]
     speed: 2
+    assumes: { intro: [shop], say: [shop, requests] }
     intro: Memory is expensive, and the owner wants to save some. The shop needs 350 MiB.
     question:
       ask: A container needs more memory than its limit. What happens to it?
@@ -126,6 +131,7 @@ stops:
         text: The reason is `OOMKilled`, which means "out of memory".
     tasks:
       - text: Drag the memory limit below what the shop uses.
+        told: [shop]
         until: { pods: shop, where: { status.containerStatuses.0.lastState.terminated.reason: OOMKilled } }
         solution:
           - |-
@@ -142,9 +148,11 @@ stops:
       - wait: { endpoints: shop }
       - sleep 15
     prepareReason: The limits of a running pod cannot be removed, so the shop has a new pod.
+    assumes: { intro: [report, shop, nodes, requests], say: [report, shop, nodes] }
     intro: Annoyed, you have removed all requests and limits from the shop. Then the monthly report arrives, and it needs a lot of memory.
     tasks:
       - text: Apply the file. At the red line, the node has to throw a pod out, or evict it.
+        told: [report, shop]
         until:
           - { pods: shop, where: { status.reason: Evicted } }
           - { load: failing, count: 50.. }
@@ -154,6 +162,7 @@ stops:
   - name: Three classes
     view: idea/cluster
     mark: QoS
+    assumes: { intro: [report, requests], say: [report, requests] }
     intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits. Burstable is all the rest.
     question:
       ask: A pod's file sets limits for CPU and memory, and no requests. Which QoS class does it get?
@@ -171,6 +180,7 @@ stops:
         text: The report's limits were copied into its requests.
     tasks:
       - text: The report is such a pod. Run `kubectl describe pod report`.
+        told: all
         until: { ran: kubectl describe, strict: true, contains: Guaranteed }
         solution: [kubectl describe pod report]
     say: A Guaranteed pod can never use more than it has reserved, so it is among the last to be evicted.
@@ -200,6 +210,7 @@ stops:
       - sleep 30
       - wait: { not: { objects: Node/kind-worker, where: { spec.taints: { has: { key: node.kubernetes.io/memory-pressure } } } } }
     prepareReason: The report has finished, and the shop gets its Deployment back.
+    assumes: { intro: [report, shop, requests], say: [report, shop, placement] }
     intro: The report is done, and the shop is still closed. It uses 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
     example: |
       image: stock:1
@@ -208,6 +219,7 @@ stops:
         limits: { cpu: 200m, memory: 64Mi }
     tasks:
       - text: Open the shop again, with a Guaranteed pod that is neither throttled nor killed.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { status.qosClass: Guaranteed, spec.containers.0.resources.limits.cpu: { atLeast: 600m }, spec.containers.0.resources.limits.memory: { above: 350Mi } } }
           - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 } } }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Nodes that come and go
@@ -79,6 +79,7 @@ stops:
       - wait: { rules: shop, count: 2 }
       - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 2 }
       - sleep 30
+    assumes: { intro: [report, shop, 3, nodes, placement, requests], say: [nodes] }
     intro: The shop has moved to a cloud, where a Cluster Autoscaler can rent more workers. Each has two CPUs, and the shop almost fills the first.
     question:
       ask: A Cluster Autoscaler can add nodes with two CPUs. A new pod requests three. What does it do?
@@ -95,6 +96,7 @@ stops:
       evidence: { text: 'The pod stays Pending, and no node is on its way.' }
     tasks:
       - text: The monthly report asks for three CPUs. Apply it as it is.
+        told: [report, Event]
         until: *refused
         solution: [kubectl apply -f report.yaml]
       - text: Run `kubectl describe pod report`, and read the last Event.
@@ -111,6 +113,7 @@ stops:
       - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 10 }
       - sleep 30
     prepareReason: The report has to wait, because a sale has begun.
+    assumes: { intro: [shop, 2, nodes], say: [2, nodes] }
     intro: Two pods cannot keep up with this crowd. A HorizontalPodAutoscaler can add pods, but the worker has no room for them.
     question:
       ask: A cluster has a Cluster Autoscaler. What makes it add a node?
@@ -128,6 +131,7 @@ stops:
     tasks:
       - text: Run `kubectl autoscale deployment shop --min=2 --max=4 --cpu=50%`, and watch where the new pods go.
         target: false
+        told: [shop, '2', '4', '50']
         until:
           - { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: 2, spec.maxReplicas: 4, spec.metrics.0.resource.target.averageUtilization: 50 } }
           - { pods: app=shop, node: kind-worker2, are: ready, count: 1.. }
@@ -150,11 +154,13 @@ stops:
       - kubectl scale deployment shop --replicas=2
       - sleep 90
     prepareReason: The sale is over, and a smaller report has been written.
+    assumes: { intro: [shop, kind-worker2, 2, nodes], say: [nodes] }
     intro: The crowd has gone, yet you still pay for the second worker. This Cluster Autoscaler removes a node after one idle minute, instead of the usual ten.
     example: kubectl logs -n kube-system deploy/cluster-autoscaler
     tasks:
       - text: Find out why `kind-worker2` stays, and get the Cluster Autoscaler to remove it. Keep both shop pods.
         target: false
+        told: [Node, shop]
         until:
           - { objects: Event, where: { message: nodes removed by cluster autoscaler } }
           - { objects: Node, count: 2 }

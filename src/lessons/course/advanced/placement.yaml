@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Choosing nodes
@@ -59,16 +59,19 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [shop, nodes, placement], say: [nodes] }
     intro: The shop needs a fast disk, but the scheduler does not know that, and chose the roomiest node. Nodes have labels too, and a pod can ask for one.
     tasks:
       - text: Find the fast node with `kubectl get nodes -L disk`.
         mark: ssd
+        told: [kubectl nodes]
         until: { ran: kubectl nodes, strict: true, contains: ssd }
         solution: [kubectl get nodes -L disk]
       - text: 'Make the shop ask for `disk: ssd`, and apply the file.'
         example: |
           nodeSelector: { disk: ssd }
           containers:
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, node: kind-worker3 }
           - &asks
@@ -106,6 +109,7 @@ stops:
     view: idea/placement/Deployment/default/shop
     shop: true
     speed: 2
+    assumes: { intro: [kind-worker3, nodes], say: [shop, requests] }
     intro: The database team wants the fast node for itself. A taint is a "keep out" sign on a node.
     question:
       ask: A node gets a taint with the effect `NoSchedule`. What happens to a pod that already runs there?
@@ -123,6 +127,7 @@ stops:
         text: The sign is up, and the shop still serves its customers.
     tasks:
       - text: Run `kubectl taint node kind-worker3 reserved:NoSchedule`.
+        told: all
         until: &reserved { objects: Node/kind-worker3, where: { spec.taints: { has: { key: reserved, effect: NoSchedule } } } }
         hints:
           - when: { output: not found, latest: true }
@@ -133,18 +138,21 @@ stops:
   - name: A pass for the shop
     touch: [toleration]
     speed: 2
+    assumes: { intro: [shop, nodes] }
     intro: A pod gets past a taint only if it carries a matching pass, called a toleration.
     example: |
       tolerations:
         - { key: reserved, operator: Exists }
     tasks:
       - text: 'First see the trouble: `kubectl delete pod -l app=shop`.'
+        told: all
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { objects: Deployment/shop }
         solution: [kubectl delete pod -l app=shop]
       - text: No node is left for the shop. Give it the pass, with the switch in the picture.
         afterPrevious: true
+        told: [shop, tolerations]
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: ready, node: kind-worker3 }
@@ -196,6 +204,7 @@ stops:
       - wait: { pods: app=shop, are: ready, count: 2 }
       - sleep 10
     prepareReason: With fast disks everywhere, the shop needs neither its selector nor its toleration.
+    assumes: { intro: [shop, 2, 4, nodes, placement], say: [shop, nodes, placement] }
     intro: 'All nodes have fast disks now. So that one failure cannot close the shop, it has a new rule: never two shop pods on one node. This is anti-affinity.'
     question:
       ask: Required anti-affinity keeps an app's pods on different nodes. You want four pods on three nodes. What happens?
@@ -214,6 +223,7 @@ stops:
     tasks:
       - text: Press + in the picture until the shop wants four pods.
         target: false
+        told: [shop]
         until:
           - { pods: app=shop, count: 4.. }
           - { pods: app=shop, are: ready, count: 3 }
@@ -225,6 +235,7 @@ stops:
     edit: shop.yaml
     mark: ffinity
     speed: 2
+    assumes: { intro: [shop, 6, 2, nodes, placement], say: [shop, nodes, placement] }
     intro: 'The sale starts tomorrow. A spread constraint is a gentler rule: the numbers of pods on the nodes may differ by at most `maxSkew`.'
     example: |
       topologySpreadConstraints:
@@ -235,6 +246,7 @@ stops:
           labelSelector: { matchLabels: { app: shop } }
     tasks:
       - text: Run six shop pods, two on each node.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 6, where: { spec.topologySpreadConstraints: { exists: true } } }
           - { pods: app=shop, node: kind-worker, count: 2 }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Quotas and default limits
@@ -71,9 +71,11 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
+    assumes: { intro: [shop, nodes] }
     intro: The lab's experiments have reserved 3.5 of the node's 4 CPUs, and the shop does not fit. A ResourceQuota caps the total of a namespace.
     tasks:
       - text: Apply the file, which allows the lab 2 CPUs.
+        told: [ResourceQuota]
         until: &quota { objects: ResourceQuota/budget, namespace: lab, where: { spec.hard.requests.cpu: '2' } }
         solution: [kubectl apply -f quota.yaml]
     say: Nothing has changed yet. A quota does not remove pods that already exist.
@@ -83,6 +85,7 @@ stops:
     view: idea/capacity/Deployment/default/shop
     shop: true
     speed: 2
+    assumes: { intro: [7, 4, 3], say: [shop, 4, requests] }
     intro: You delete the lab's pods. Its Deployment still wants seven, with half a CPU each.
     question:
       ask: A quota has room for four of a Deployment's seven pods. What happens to the other three?
@@ -100,6 +103,7 @@ stops:
         text: The lab has only four pods, and the shop fits.
     tasks:
       - text: Run `kubectl delete pods --all -n lab`.
+        told: [Deployment]
         until:
           - { pods: app=shop, are: ready }
           - { pods: app=trial, namespace: lab, count: 4 }
@@ -121,6 +125,7 @@ stops:
     prepare:
       - kubectl scale deployment trial -n lab --replicas=2
       - sleep 10
+    assumes: { intro: [idea, requests], say: [requests] }
     intro: The lab has scaled down, and half of its quota is free. Now it tries a pod that requests no CPU at all.
     question:
       ask: A quota on CPU requests has room left. You create a pod without any request. What happens?
@@ -139,6 +144,7 @@ stops:
     tasks:
       - text: Run `kubectl run idea -n lab --image=nginx`.
         mark: must specify
+        told: [idea]
         until: { output: must specify }
         solution: [kubectl run idea -n lab --image=nginx || true]
     say: That is fair, but now no quick `kubectl run` works in the lab.
@@ -148,10 +154,12 @@ stops:
     edit: defaults.yaml
     mark: defaultRequest
     speed: 2
+    assumes: { intro: [4, requests], say: [shop] }
     intro: A LimitRange fills in the requests that a new container leaves out. This one is too generous, because the lab has only one CPU left.
     example: kubectl create deployment ideas -n lab --image=nginx --replicas=4
     tasks:
       - text: Apply the largest default with which the four pods of this command fit, and run it.
+        told: [LimitRange]
         until:
           - { objects: LimitRange, namespace: lab, where: { spec.limits.*.defaultRequest.cpu: 250m } }
           - { pods: app=ideas, namespace: lab, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: { atLeast: 250m } } }

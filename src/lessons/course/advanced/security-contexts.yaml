@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Security contexts
@@ -46,6 +46,7 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [shop], say: [shop, requests] }
     intro: A bug in the shop lets strangers run commands in its container. Play the stranger, with `kubectl exec`.
     tasks:
       - text: 'Find out who you are: `kubectl exec deploy/shop -- id`.'
@@ -53,6 +54,7 @@ stops:
         until: { output: uid=0 }
         solution: [kubectl exec deploy/shop -- id]
       - text: 'Leave something behind: `kubectl exec deploy/shop -- touch /etc/backdoor`.'
+        told: all
         until: { file: /etc/backdoor, in: app=shop }
         solution: [kubectl exec deploy/shop -- touch /etc/backdoor]
     say: You are root, and can change any file of the shop, while the customers notice nothing. Many images run as root.
@@ -83,6 +85,7 @@ stops:
                         - secretRef: { name: payment }
                       securityContext:
                         runAsNonRoot: true
+    assumes: { say: [shop, nodes, requests] }
     intro: A `securityContext` says what a container may be and do. This file has one now.
     question:
       ask: 'An image runs as root, and you set `runAsNonRoot: true`. What happens?'
@@ -110,6 +113,7 @@ stops:
     edit: shop.yaml
     mark: runAs
     speed: 2
+    assumes: { intro: [shop, requests], say: [shop] }
     intro: Any number but 0 is an ordinary user. A read-only file system also closes the places where such a user could write, such as `/tmp`.
     docker: These are `docker run --user 1000 --read-only`.
     example: |
@@ -119,6 +123,7 @@ stops:
         readOnlyRootFilesystem: true
     tasks:
       - text: Add the two lines, and apply the file.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.readOnlyRootFilesystem: true } }
           - any:
@@ -153,6 +158,7 @@ stops:
       - text: 'Break in again: `kubectl exec deploy/shop -- touch /etc/backdoor`.'
         afterPrevious: true
         mark: Read-only
+        told: all
         until: { output: Read-only file system }
         solution: [kubectl exec deploy/shop -- touch /etc/backdoor || true]
     say: The intruder can no longer change the shop's files. An app that has to write something gets a volume for just that folder.
@@ -162,6 +168,7 @@ stops:
     mark: Warning
     prepare:
       - sleep 5
+    assumes: { intro: [shop, 3], say: [3] }
     intro: A label on a namespace makes the API server check pods against a Pod Security Standard. The shop does not yet meet the strictest one, `restricted`.
     question:
       ask: A namespace begins to enforce a standard that your app does not meet. You then scale from one pod to three. How many run?
@@ -179,10 +186,12 @@ stops:
         text: The Deployment wants three pods, and two are refused.
     tasks:
       - text: Run `kubectl label namespace default pod-security.kubernetes.io/enforce=restricted`.
+        told: all
         until: &enforced { objects: Namespace/default, where: { metadata.labels.pod-security.kubernetes.io/enforce: restricted } }
         solution: [kubectl label namespace default pod-security.kubernetes.io/enforce=restricted]
       - text: Run `kubectl scale deployment shop --replicas=3`.
         afterPrevious: true
+        told: [shop, replicas, '3']
         until:
           - { objects: Deployment/shop, where: { status.conditions.ReplicaFailure.status: true } }
           - { objects: Deployment/shop, where: { spec.replicas: 3 } }
@@ -196,9 +205,11 @@ stops:
     edit: shop.yaml
     mark: readOnlyRoot
     speed: 2
+    assumes: { intro: [shop, 3], say: [shop] }
     intro: The rule refuses your new pods, and says why in `kubectl events`. Three settings are missing.
     tasks:
       - text: Get three shop pods running, and keep the rule.
+        told: [shop]
         until:
           - *enforced
           - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.securityContext.allowPrivilegeEscalation: false } }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Service types
@@ -71,16 +71,19 @@ stops:
       - wait: { endpoints: shop, count: 2 }
       - users: { name: internet, to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
+    assumes: { intro: [shop, nodes, requests], say: [shop, nodes] }
     intro: The shop has moved to a cloud, and no customer gets in. Its Service has the default type, ClusterIP, which works only inside the cluster.
     docker: A NodePort is like `docker run -p 30080:8080`.
     tasks:
       - text: Apply the file, which changes the type to NodePort.
+        told: [shop, type, NodePort]
         until:
           - { objects: Service/shop, where: { spec.type: NodePort } }
           - { endpoints: shop }
           - { load: failing, count: 0 }
         solution: [kubectl apply -f service.yaml]
       - text: Find the port that has opened, with `kubectl get services`.
+        told: [kubectl get services]
         until: { ran: kubectl get services, strict: true, contains: NodePort }
         solution: [kubectl get services]
     say: Kubernetes picked a port between 30000 and 32767. Whoever can reach the node can now reach the shop.
@@ -98,6 +101,7 @@ stops:
       - users: { name: kind-worker3, to: Service/default/shop, via: kind-worker3, perSecond: 0.5, patienceMs: 1000 }
       - wait: { requests: answered, count: 6.. }
     touch: [policy/Local]
+    assumes: { intro: [nodes, placement, requests], say: [2, nodes, placement, requests] }
     intro: At night one pod is enough, because every node passes requests on to it. But that detour hides the customer's IP address. The traffic policy `Local` keeps it.
     question:
       ask: 'A NodePort Service has `externalTrafficPolicy: Local`. What happens to a request at a node without a pod?'
@@ -141,6 +145,7 @@ stops:
       - users: *node
       - wait: { requests: ended, count: 6.. }
     prepareReason: The traffic policy is `Cluster` again, so that every node answers.
+    assumes: { intro: [nodes, placement], say: [shop, nodes] }
     intro: Most people on the internet cannot reach your nodes. The type LoadBalancer asks the cloud for a public address that stays the same.
     question:
       ask: You change a Service from NodePort to LoadBalancer. Which of its old ways in still work?
@@ -192,15 +197,18 @@ stops:
       - sleep 3
       - users: *internet
       - wait: { requests: ended, count: 2.. }
+    assumes: { intro: [shop, client, shop-pods] }
     intro: 'Your monitoring has to call every pod, not a random one. So `shop-pods` has `clusterIP: None`, which makes it a headless Service.'
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=2`.
+        told: all
         until:
           - { endpoints: shop-pods, count: 2.. }
           - { objects: Deployment/shop, where: { spec.replicas: 2 } }
         solution: [kubectl scale deployment shop --replicas=2]
       - text: Look up the name with `kubectl exec client -- nslookup shop-pods.default.svc.cluster.local`.
         afterPrevious: true
+        told: [kubectl exec client nslookup]
         until: { ran: kubectl exec client nslookup, strict: true, contains: [shop-pods.default, 'Address: 10.244'] }
         solution: [kubectl exec client -- nslookup shop-pods.default.svc.cluster.local]
     say: DNS lists the addresses of the ready pods, and the caller chooses. Databases find their members this way.
@@ -213,9 +221,11 @@ stops:
       - kubectl apply -f stock.yaml
       - wait: [{ endpoints: stock }, { objects: Service/stock, where: { status.loadBalancer.ingress: { exists: true } } }]
       - sleep 15
+    assumes: { intro: [stock], say: [shop, stock] }
     intro: A colleague copied your file for the stock app. Now your competitors can count your teapots.
     tasks:
       - text: Close `stock` to everyone outside the cluster. Pods must still reach it.
+        told: [stock]
         until:
           - { objects: Service/stock, where: { spec.type: ClusterIP } }
           - { objects: Service, count: 0, where: { spec.selector.app: stock, spec.type: { not: ClusterIP } } }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Init containers and sidecars
@@ -92,10 +92,12 @@ stops:
       - sleep 20
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
+    assumes: { intro: [shop, requests] }
     intro: 'This shop serves its page from a folder, and the folder is empty. The file adds an init container: a helper that runs to its end before the app starts.'
     docker: Like `depends_on` with `service_completed_successfully`.
     tasks:
       - text: Apply the file, and watch the pod's status until the shop opens.
+        told: [shop, page]
         until:
           - { reaches: Service/default/shop, contains: Teapots }
           - { pods: app=shop, are: ready, where: { spec.initContainers: { exists: true } } }
@@ -144,6 +146,7 @@ stops:
                       args:
                         - cat /supplier/prices.txt > /page/index.html
     prepareReason: A colleague works on the same file.
+    assumes: { intro: [shop], say: [shop] }
     intro: A colleague has changed the helper to copy the supplier's price list. That file does not exist.
     question:
       ask: An init container exits with an error. What happens to the app in that pod?
@@ -161,10 +164,12 @@ stops:
         text: The shop is still waiting for its turn.
     tasks:
       - text: Apply the file.
+        told: [shop]
         until: { pods: app=shop, are: new, where: { status.initContainerStatuses.0.restartCount: { atLeast: 1 } } }
         solution: [kubectl apply -f shop.yaml]
       - text: 'Ask the helper what went wrong: `kubectl logs deploy/shop -c prices`.'
         mark: No such file
+        told: [kubectl logs]
         until: { ran: kubectl logs, strict: true, contains: No such file }
         hints:
           - when: { output: waiting to start, latest: true }
@@ -217,6 +222,7 @@ stops:
       - kubectl apply -f shop.yaml
       - wait: { pods: app=shop, are: new, where: { status.initContainerStatuses.0.state.running: { exists: true } } }
     prepareReason: A colleague works on the same file.
+    assumes: { intro: [shop] }
     intro: Now the helper writes fresh prices every two seconds, so the shop waits for ever. One line turns it into a sidecar, which runs beside the app.
     example: |
       - name: prices
@@ -224,6 +230,7 @@ stops:
         restartPolicy: Always
     tasks:
       - text: Add the line to the helper, and apply the file.
+        told: [shop, prices]
         until: [{ pods: app=shop, are: ready, where: { spec.initContainers.0.restartPolicy: Always } }, { reaches: Service/default/shop, contains: Prices }]
         hints:
           - when: [{ ran: kubectl apply, strict: true }, { objects: Deployment/shop, where: { spec.template.spec.initContainers.0.restartPolicy: { exists: false } } }]
@@ -275,6 +282,7 @@ stops:
     speed: 2
     let:
       pod: { pods: app=shop, are: ready, take: metadata.name }
+    assumes: { say: [shop] }
     intro: The two containers share one address and one folder. Do they also share their fate?
     question:
       ask: A sidecar crashes. What is restarted?
@@ -342,9 +350,11 @@ stops:
       - kubectl apply -f shop.yaml
       - sleep 20
     prepareReason: A colleague works on the same file.
+    assumes: { intro: [shop] }
     intro: Somebody has tidied up the file. The sidecar still writes its page, but the shop window is empty again.
     tasks:
       - text: Bring the prices back. The helper has to keep them up to date.
+        told: [shop, page, prices]
         until:
           - { reaches: Service/default/shop, contains: Prices }
           - any:

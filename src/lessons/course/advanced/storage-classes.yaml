@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: StorageClasses
@@ -57,13 +57,16 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, via: '*', perSecond: 1 }
       - wait: { requests: ended, count: 6.. }
+    assumes: { intro: [shop, requests], say: [shop] }
     intro: The shop does not open. Its claim asks for a disk of the class `fast`. A StorageClass names the provisioner, which is the program that makes such disks.
     docker: A provisioner is like a volume driver. Most use the CSI standard.
     tasks:
       - text: 'See which classes exist: `kubectl get storageclasses`.'
+        told: all
         until: { ran: kubectl get, strict: true, contains: PROVISIONER }
         solution: [kubectl get storageclasses]
       - text: There is no class `fast`. Apply the file.
+        told: [fast, shop]
         until:
           - { pods: app=shop, are: ready }
           - { objects: StorageClass/fast }
@@ -78,6 +81,7 @@ stops:
       - kubectl exec shop-0 -- touch /data/orders.txt
       - kubectl cordon $(kubectl get pod shop-0 -o jsonpath='{.spec.nodeName}')
       - sleep 12
+    assumes: { intro: [shop, nodes, placement, requests], say: [nodes] }
     intro: The first orders are on the disk, which this class makes as a folder on one node. That node is now closed for repairs, and another is free.
     question:
       ask: A pod's disk is a folder on a cordoned node. You delete the pod. What does its replacement do?
@@ -95,6 +99,7 @@ stops:
         text: The pod must run where its disk is.
     tasks:
       - text: Run `kubectl delete pod shop-0`.
+        told: [shop-0]
         until:
           - { pods: shop-0, are: unplaced }
           - { load: failing, count: 50.. }
@@ -112,6 +117,7 @@ stops:
       - sleep 12
     let:
       disk: { objects: PersistentVolume, take: metadata.name }
+    assumes: { intro: [shop, nodes, requests] }
     intro: The node is open again, and the orders have survived. Now a colleague tidies up, and deletes both the pod and its claim.
     question:
       ask: A StorageClass with default settings made a disk. You delete its claim and its pod. What happens to the disk?
@@ -148,6 +154,7 @@ stops:
       - sleep 10
     let:
       second: { objects: PersistentVolume, where: { status.phase: Bound }, take: metadata.name }
+    assumes: { intro: [shop], say: [shop] }
     intro: New orders have come in, and the claim has been deleted again! It lasts only as long as its pod. With the reclaim policy `Retain`, a disk outlives its claim.
     tasks:
       - text: Switch on "Keep the disk".
@@ -159,6 +166,7 @@ stops:
           - |-
             kubectl patch pv $second -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - text: 'Now let the claim go: `kubectl delete pod shop-0`.'
+        touch: false
         until:
           - { objects: PersistentVolume/$second, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain } }
           - { pods: app=shop, are: ready }
@@ -184,12 +192,14 @@ stops:
             volumes: [{ name: data, persistentVolumeClaim: { claimName: invoices } }]
             containers:
               - { name: invoices, image: 'orrery/stock:1.0', volumeMounts: [{ name: data, mountPath: /data }] }
+    assumes: { intro: [invoices] }
     intro: A class can set the policy for all the disks that it makes. The pod `invoices` waits for a class that does not exist yet.
     example: |
       provisioner: rancher.io/local-path
       reclaimPolicy: Delete
     tasks:
       - text: Create that class, so that the invoices get a disk that outlives its claim.
+        told: [invoices]
         until:
           - { objects: PersistentVolume, where: { spec.storageClassName: safe, spec.persistentVolumeReclaimPolicy: Retain } }
           - { pods: invoices, are: ready }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Write an operator
@@ -114,6 +114,7 @@ stops:
       - users: { to: Service/default/berlin, from: '*', via: '*', perSecond: 1 }
       - wait: { requests: ended, count: 3.. }
     edit: code.yaml
+    assumes: { intro: [berlin, requests] }
     intro: Berlin's customers are waiting for their shop. The operator runs the code in this ConfigMap. Whenever a Shop or one of its children changes, it calls `sync` with that Shop as `parent`.
     tasks:
       - text: Add this line above `return`, and apply the file.
@@ -203,9 +204,11 @@ stops:
     mark: 'return {'
     speed: 2
     prepareReason: Your deliberate mistake has made way for the next piece of code.
+    assumes: { say: [requests] }
     intro: You never call the API. You return the children that should exist, as manifests, and the operator creates, changes or deletes whatever differs.
     tasks:
       - text: The code now describes a Deployment. Put `deployment` into the list that it returns, and apply.
+        told: [Deployment]
         until:
           - { pods: app=berlin, are: ready }
           - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
@@ -253,6 +256,7 @@ stops:
   - name: Who sets the number?
     view: idea/replicas/Shop/default/berlin
     shop: true
+    assumes: { intro: [2, 4, requests] }
     intro: The Shop asks for two replicas, but the code says 1. Customers are queueing, so you scale the Deployment by hand.
     introIf: { objects: Deployment/berlin, where: { spec.replicas: 1 } }
     question:
@@ -271,6 +275,7 @@ stops:
     tasks:
       - text: Scale the Deployment.
         example: kubectl scale deployment berlin --replicas=4
+        told: [kubectl scale]
         until: [{ ran: kubectl scale, strict: true }, { logs: app=shop-operator, contains: had changed }]
         solution: [kubectl scale deployment berlin --replicas=4]
     say: The code has the last word on every field that it sets.
@@ -279,6 +284,7 @@ stops:
     edit: code.yaml
     mark: 'replicas:'
     speed: 2
+    assumes: { say: [requests] }
     intro: '`parent` is the whole Shop, as `kubectl get -o yaml` shows it. Type `parent.spec.`, and the editor lists the fields from its CRD.'
     tasks:
       - text: Give the Deployment as many replicas as its Shop asks for.
@@ -332,6 +338,7 @@ stops:
     edit: code.yaml
     mark: const watches
     speed: 2
+    assumes: { intro: [requests] }
     intro: Customers need a Service to reach the pods. `watches` names the parent's kind, and every kind of child.
     tasks:
       - text: Add this to `sync`, and return it too. Add `'Service'` to `watches`.
@@ -342,6 +349,7 @@ stops:
             spec: { selector: labels,
               ports: [{ port: 8080 }] },
           };
+        told: [Service]
         until:
           - { endpoints: berlin }
           - { objects: Service/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
@@ -464,6 +472,7 @@ stops:
       - kubectl patch shop berlin --type=merge -p '{"spec":{"open":false}}'
     edit: code.yaml
     mark: 'return {'
+    assumes: { intro: [berlin, requests], say: [berlin, requests] }
     intro: Berlin has set `open` to `false`. It should keep its pods, but lose its Service.
     question:
       ask: A Service exists as a child. The next time, `sync` does not return it. What happens to it?
@@ -480,6 +489,7 @@ stops:
       evidence: { text: 'One child was extra, so the operator deleted it.' }
     tasks:
       - text: Return the Service only while the Shop is open.
+        told: [berlin]
         until:
           - { objects: Service/berlin, count: 0 }
           - { pods: app=berlin, are: ready, count: 2 }
@@ -545,11 +555,13 @@ stops:
     speed: 2
     prepare:
       - sleep 10
+    assumes: { intro: [berlin, requests] }
     intro: The customers are at the door. From now on, you change only the Shop, and your code does the rest.
     tasks:
       - text: Open Berlin again.
         example: |
           kubectl patch shop berlin --type=merge -p '{"spec":{"open":true}}'
+        told: [berlin, open]
         until:
           - { objects: Shop/berlin, where: { spec.open: true } }
           - { rules: berlin }

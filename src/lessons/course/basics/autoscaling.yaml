@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: Autoscaling
@@ -102,10 +102,12 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 12 }
       - sleep 60
+    assumes: { intro: [2, requests], say: [shop] }
     intro: A half-price sale has drawn a crowd, and two pods cannot keep up.
     docker: An autoscaler chooses the number in `--scale` for you.
     tasks:
       - text: Each pod may use `200m` of CPU. See how busy they are with `kubectl top pods`.
+        told: all
         until: { ran: kubectl top, strict: true }
         mark: shop-
         solution: [kubectl top pods]
@@ -134,14 +136,17 @@ stops:
     prepare:
       - kubectl apply -f autoscaler.yaml
       - sleep 60
+    assumes: { intro: [shop, requests] }
     intro: The autoscaler aims for pods that use half of their CPU request. If they are twice as busy as that, it wants twice as many.
     tasks:
       - text: In the picture, drag the users to the maximum.
+        told: [shop]
         until: { objects: HorizontalPodAutoscaler/shop, where: { status.currentMetrics.0.resource.current.averageUtilization: { above: 55 } } }
         solution:
           - users: { to: Service/default/shop, from: kind-worker, perSecond: 16 }
       - text: The pods are too busy, yet no more arrive. Find what holds the shop back, and let it grow.
         mark: maxReplicas
+        told: [shop, cpu]
         until: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 6 } } }, { pods: app=shop, are: ready, count: 7.. }]
         hints:
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 6 } } }
@@ -176,6 +181,7 @@ stops:
     prepare:
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 16 }
       - sleep 30
+    assumes: { intro: [shop, 3] }
     intro: The autoscaler sets the Deployment's `replicas`, and so can you.
     question:
       ask: An autoscaler runs a busy Deployment. You scale it to three by hand. What happens next?
@@ -192,6 +198,7 @@ stops:
       evidence: { text: The autoscaler has raised the number again. }
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=3`, and watch the pods.
+        told: all
         until: [{ ran: kubectl scale 3, strict: true }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
         solution: [kubectl scale deployment shop --replicas=3]
     say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will do the same.
@@ -201,6 +208,7 @@ stops:
     speed: 10
     prepare:
       - sleep 45
+    assumes: { intro: [requests], say: [shop] }
     intro: It is late, and your customers are going to bed.
     question:
       ask: An autoscaler measures that the load has almost gone. What does it do with the spare pods?
@@ -257,6 +265,7 @@ stops:
       - kubectl apply -f autoscaler.yaml
       - sleep 60
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [2, 10, requests] }
     intro: Customers are giving up, yet no pods arrive. The cook has been at your file.
     cook:
       taunt: Hush! Your autoscaler is asleep.

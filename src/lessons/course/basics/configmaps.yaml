@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: ConfigMaps
@@ -62,14 +62,17 @@ stops:
       - sleep 3
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
+    assumes: { intro: [shop] }
     intro: It is July, and look at your page! Its greeting comes from the ConfigMap in the picture, a list of keys and values.
     docker: A ConfigMap is the cluster's `--env-file`.
     tasks:
       - text: Apply `config.yaml`, to store a ConfigMap of your own.
+        told: [ConfigMap]
         until: { objects: ConfigMap/shop-config }
         solution: [kubectl apply -f config.yaml]
       - text: The shop still reads the old one. Change `shop.yaml` to get your sale onto the page.
         mark: configMapRef
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.envFrom.*.configMapRef.name: shop-config } }
           - { pods: app=shop, are: old, count: 0 }
@@ -180,6 +183,7 @@ stops:
     touch: [replace]
     prepare:
       - wait: { pods: app=shop, are: leaving, count: 0 }
+    assumes: { intro: [shop-config, shop] }
     intro: A colleague is tidying up the cluster, and thinks that nobody needs this ConfigMap.
     question:
       ask: A new pod takes its variables from a ConfigMap that does not exist. What does it do?
@@ -197,6 +201,8 @@ stops:
       evidence: { text: kubectl shows such a pod as `CreateContainerConfigError`. }
     tasks:
       - text: Be that colleague, and use kubectl to delete the ConfigMap `shop-config`.
+        told: all
+        touch: false
         until: { objects: ConfigMap/shop-config, count: 0 }
         hints:
           - text: The verb is `delete`, the type is `configmap`, and the name is `shop-config`.
@@ -264,6 +270,7 @@ stops:
       - kubectl apply -f config.yaml -f shop.yaml; kubectl rollout status deployment shop
       - sleep 8
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop-config, shop], say: [network, requests] }
     intro: Your ConfigMap is back, it says tea, and the shop reads it. So why does your page say soup?
     wrongPage: Pay the cook
     cook:
@@ -271,6 +278,7 @@ stops:
       defeat: But it was such a good soup.
     tasks:
       - text: Get the greeting from `shop-config` onto your page.
+        told: [shop, shop-config]
         until:
           - { endpoints: shop }
           - { reaches: Service/default/shop, contains: Hot tea }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: How to debug
@@ -69,6 +69,7 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
+    assumes: { intro: [shop] }
     intro: It is the busiest day of the year, the shop is down, and there is a smell of soup. Stay calm. Begin with the pod, and work outwards to the Service.
     tasks:
       - text: First see how far the pod has come. List the pods, and read the STATUS column.
@@ -82,6 +83,7 @@ stops:
           - text: Run `kubectl describe pods -l app=shop --show-events`.
         solution: [kubectl describe pods -l app=shop --show-events]
       - text: Fix what the events complain about, and apply the file.
+        told: [shop]
         until:
           - { endpoints: shop }
           - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 }, spec.template.spec.containers.0.resources.requests.memory: { atLeast: 1Mi, below: 256Gi } } }
@@ -149,6 +151,7 @@ stops:
       - kubectl apply -f shop.yaml
       - wait: { restarts: app=shop, count: 3.. }
     prepareReason: Somebody keeps tampering with your shop today.
+    assumes: { intro: [nodes], say: ['1.1'] }
     intro: An hour later, somebody has released an unfinished version, which crashes after every start. The node waits longer each time, which kubectl calls `CrashLoopBackOff`.
     question:
       ask: A program exits with an error message right after each start. Where do you find that message?
@@ -165,6 +168,7 @@ stops:
       evidence: { text: 'The log has the program’s own message.', mark: 'cannot start' }
     tasks:
       - text: Find the program's last words.
+        told: [kubectl]
         until: { ran: kubectl, strict: true, contains: baskets }
         hints:
           - when: { any: [{ ran: kubectl describe, strict: true, latest: true }, { ran: kubectl events, strict: true, latest: true }, { ran: kubectl get events, strict: true, latest: true }] }
@@ -208,9 +212,11 @@ stops:
       - kubectl apply -f shop.yaml
       - sleep 30
     prepareReason: Somebody keeps tampering with your shop today.
+    assumes: { intro: [shop, '1.1', requests] }
     intro: Version 1.1 is back, and its STATUS is Running. But READY says 0/1, and the shop is still closed.
     tasks:
       - text: Find out why, with `describe` and `logs`, and fix it. Keep the probe.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe: { exists: true } } }
           - { pods: app=shop, are: old, count: 0 }
@@ -274,6 +280,7 @@ stops:
       - kubectl apply -f service.yaml
       - sleep 10
     prepareReason: Somebody keeps tampering with your shop today.
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: The pod is running and ready, and yet nobody gets in. `kubectl port-forward` opens a tunnel from your computer straight to the pod, so you can test it without its Service.
     question:
       ask: A pod is ready, but no request reaches it through its Service. Which command is most likely to show why?
@@ -344,12 +351,14 @@ stops:
                         done
       - wait: { pods: app=cleaner, namespace: kitchen, are: ready }
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, requests], say: [shop, requests] }
     intro: '"It was me all day!" shouts the cook. "Repair what you like. I can keep this up for ever." One fault often hides another, so check again after each fix.'
     cook:
       taunt: Go on, fix it. I will wait.
       defeat: That was my last trick.
     tasks:
       - text: Open the shop, and see to it that it stays open.
+        told: [shop]
         until:
           - &stopped
             any:
@@ -491,6 +500,7 @@ stops:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 2 }
       - sleep 6
     prepareReason: Your shop now has its disk, its Ingress, its wall and its autoscaler back.
+    assumes: { say: [shop] }
     intro: The cook sits on your doorstep with his pot. "I only wanted somebody to taste it," he says. You try a spoonful, and it is excellent.
     cook:
       taunt: You really like it? It is my grandmother's recipe.

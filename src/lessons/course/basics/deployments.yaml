@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: Deployments
@@ -53,9 +53,11 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
+    assumes: { intro: [1], say: [shop, requests] }
     intro: Your only pod was lost at 3 a.m., and nobody replaced it. You need something that stays awake. It is called a Deployment.
     tasks:
       - text: '`template` describes a pod, and `replicas` says how many of them you want. Press Apply.'
+        told: [Deployment]
         until:
           - { pods: app=shop, are: ready }
           - { requests: answered, count: 14.. }
@@ -69,16 +71,19 @@ stops:
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
       - kubectl scale deployment shop --replicas=1
       - sleep 20
+    assumes: { intro: [shop, 2, 5, 3, requests], say: [helper] }
     intro: A program in the cluster, a controller, keeps comparing two numbers. One is how many pods you want, and the other is how many there are.
     docker: '`docker compose up --scale` counts once. A controller never stops.'
     tasks:
       - text: One pod is one accident away from a closed shop. Press + in the picture until you have at least five.
+        told: all
         until:
           - { pods: app=shop, count: 5.. }
           - { objects: Deployment/shop, where: { spec.replicas: { atLeast: 5 } } }
         solution: [kubectl scale deployment shop --replicas=5]
       - text: So many pods cost more than you need. Go down to three.
         afterPrevious: true
+        told: [shop]
         until: [{ objects: Deployment/shop, where: { spec.replicas: 3 } }, { pods: app=shop, are: ready, count: 3 }]
         solution: [kubectl scale deployment shop --replicas=3]
     say: You changed only a number, and the controller created and deleted the pods. It keeps that number in a helper object, the ReplicaSet.
@@ -92,9 +97,11 @@ stops:
       - sleep 30
     let:
       pod: { pods: app=shop, take: metadata.name }
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: In the first lesson, deleting one pod closed your shop. See if you can close it now.
     tasks:
       - text: Click a pod to delete it, and watch the controller.
+        told: [shop]
         until:
           - { pods: app=shop, are: new }
           - { pods: app=shop, are: ready, count: 3 }
@@ -103,6 +110,7 @@ stops:
         solution: [kubectl delete pod $pod]
       - text: That was quick. Delete another one, and watch your customers this time.
         afterPrevious: true
+        told: [shop]
         until:
           - { any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, strict: true, count: 2.. }] }
           - { pods: app=shop, are: ready, count: 3 }
@@ -114,6 +122,7 @@ stops:
     prepare:
       - kubectl scale deployment shop --replicas=3
       - sleep 30
+    assumes: { intro: [shop, 3], say: [shop, 3, nodes] }
     intro: 'Every pod from the template carries the same tag, the label `app: shop`. With it, one command can hit them all.'
     question:
       ask: You delete all three pods of a Deployment at once. What happens?
@@ -134,6 +143,7 @@ stops:
     tasks:
       - text: This command only lists them. Change it to wipe them all out.
         example: kubectl get pods -l app=shop
+        told: [shop]
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: ready, count: 3 }
@@ -176,9 +186,11 @@ stops:
       - kubectl rollout status deployment shop
       - sleep 30
     prepareReason: Your colleague has added the sign to the template.
+    assumes: { intro: [shop, 3], say: [shop, requests] }
     intro: A colleague has put up a sign for teapots, but they have sold out. Last time, you had to close the shop to change its sign.
     tasks:
       - text: Put a new sign on all three pods, without deleting any yourself.
+        told: [shop]
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: ready }
@@ -223,9 +235,11 @@ stops:
     mark: '# How many'
     prepare:
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
+    assumes: { intro: [shop, baker, '1.27', 2], say: [3] }
     intro: The baker wants a website too, and she has heard that you know how. Your `shop.yaml` is in the other tab, so borrow what you need.
     tasks:
       - text: 'Finish `baker.yaml`, so that it runs two pods of the image `nginx:1.27`, with the label `app: baker`.'
+        told: all
         until:
           - { objects: Deployment/baker, where: { spec.replicas: 2, spec.template.spec.containers.0.image: { contains: 'nginx:1.27' } } }
           - { pods: app=baker, are: ready, count: 2 }
@@ -273,6 +287,7 @@ stops:
     prepare:
       - kubectl create deployment experiment --image=nginx:1.27 --replicas=4
       - wait: { pods: app=experiment, are: ready, count: 4 }
+    assumes: { intro: [shop, baker, experiment], say: [experiment] }
     intro: A colleague's Deployment, `experiment`, is crowding your shop and the baker's site.
     question:
       ask: You delete a Deployment. What happens to its pods?
@@ -289,6 +304,7 @@ stops:
       evidence: { text: The pods of `experiment` are gone too. }
     tasks:
       - text: Get rid of `experiment` for good.
+        told: all
         until:
           - { objects: Deployment/experiment, count: 0 }
           - { pods: app=experiment, count: 0 }
@@ -326,6 +342,7 @@ stops:
       - kubectl scale deployment shop --replicas=0
       - sleep 12
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, 3], say: [shop, requests] }
     intro: Look at your sign! The cook is back, and he has learned about Deployments too. Every coin now goes to him.
     wrongPage: Pay the cook
     cook:
@@ -333,6 +350,7 @@ stops:
       defeat: My beautiful Deployment!
     tasks:
       - text: Take your shop back. You want at least three pods of your own, and none of his.
+        told: [shop, cook]
         until:
           - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 } } }
           - { not: { objects: Deployment/helper, where: { spec.replicas: { above: 0 } } } }

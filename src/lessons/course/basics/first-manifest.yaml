@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: Reading and writing YAML
@@ -36,10 +36,12 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
+    assumes: { intro: [shop], say: [shop, requests] }
     intro: The shop is down. Luckily, its pod is written down in a file, called a manifest.
     docker: A manifest is the cluster's Compose file, in a different format.
     tasks:
       - text: '`kind` says what it is, `metadata` names it, and `spec` says what you want. Press Apply.'
+        told: all
         until: [{ pods: shop, are: ready }, { requests: answered, count: 14.. }]
         solution: [kubectl apply -f shop.yaml]
     say: Open again! The button ran `kubectl apply -f shop.yaml`. Click any line of the file to see what it means.
@@ -62,6 +64,7 @@ stops:
       - kubectl apply -f shop.yaml || kubectl replace --force -f shop.yaml && kubectl apply -f shop.yaml
       - wait: { pods: shop, are: ready }
     prepareReason: Your colleague has the original file, so this step begins with that one.
+    assumes: { intro: [shop], say: [requests] }
     intro: A colleague has not heard that the shop is back, and is about to apply the file too.
     question:
       ask: A pod is running, and you apply its unchanged file again. What happens?
@@ -81,6 +84,7 @@ stops:
       evidence: { text: 'kubectl says "unchanged", and no customer noticed.', mark: unchanged }
     tasks:
       - text: Leave the file as it is, and press Apply.
+        told: [shop]
         until: { output: unchanged, strict: true }
         solution: [kubectl apply -f shop.yaml]
     say: A manifest describes how things should be. You can keep it in Git, and apply it as often as you like.
@@ -90,6 +94,7 @@ stops:
     intro: Teapots are on sale, and the page should say so. Like a container, a running pod cannot get new variables, so you replace it.
     tasks:
       - text: First get rid of the old pod, as you did with the thief.
+        told: all
         until: { pods: shop, are: old, count: 0 }
         hints:
           - text: The verb is `delete`, the type is `pod`, and the name is in the picture.
@@ -144,6 +149,7 @@ stops:
       - kubectl apply -f shop.yaml || kubectl replace --force -f shop.yaml && kubectl apply -f shop.yaml
       - wait: { pods: shop, are: ready }
       - sleep 5
+    assumes: { intro: ['1.0', '11', '1.1'], say: [shop] }
     intro: The image is one of the few things that you can change in a running pod. Version 1.1 is out, and it is easy to mistype.
     question:
       ask: You apply a pod's file with an image that does not exist. What happens?
@@ -175,17 +181,20 @@ stops:
         kubectl get pod shop -o jsonpath='{.spec.containers[0].image}' | grep -q 'shop:1[.][01]$'
         && sed -i "s|image:.*|image: orrery/shop:11|" shop.yaml && kubectl apply -f shop.yaml && sleep 8 || true
     prepareReason: You were quick to fix it. The typo is back, so that you can see how to find one.
+    assumes: { intro: [shop, '1.1'], say: [nodes] }
     intro: A real cluster has no picture, but it keeps notes on what happens to each pod. They are called events.
     docker: '`describe` is like `docker inspect`, with the events at the end.'
     tasks:
       - text: Ask kubectl to `describe` your pod. The reason is in the last lines.
         mark: not found
+        told: [kubectl describe]
         until: { ran: kubectl describe, strict: true, contains: 'Containers:' }
         hints:
           - text: It has the same form as `kubectl delete pod shop`, with another verb.
         solution: [kubectl describe pod shop]
       - text: Get the shop running on version `1.1`.
         mark: 'image:'
+        told: [shop]
         until: { pods: shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
         hints:
           - when: { pods: shop, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
@@ -220,6 +229,7 @@ stops:
                       value: '8008'
       - wait: { requests: unanswered, count: 8.. }
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [requests] }
     intro: 'Your pod is gone, and there is a greasy note on the door: "I have changed three things in your recipe. The cook."'
     cook:
       taunt: Three little changes. You will never find them all.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: From docker run to a Pod
@@ -27,11 +27,13 @@ stops:
       - kubectl set selector service shop run=shop
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
+    assumes: { intro: [shop, nodes, placement, requests], say: [nodes, placement, requests] }
     intro: Customers are at the door, but your shop is not running. You have two machines, called nodes, and you manage them with `kubectl`.
     docker: '`docker run -d --name shop orrery/shop:1.0`'
     tasks:
       - text: Type this command in the terminal, and press Enter.
         example: kubectl run shop --image=orrery/shop:1.0
+        told: [shop]
         until: [{ pods: shop, are: ready, where: { spec.containers.0.image: { oneOf: ['orrery/shop:1.0', 'orrery/shop:1.1'] } } }, { requests: answered, count: 14.. }]
         hints:
           - when: { pods: shop, where: { spec.containers.0.image: { not: 'orrery/shop:1.0' } } }
@@ -49,6 +51,7 @@ stops:
   - name: Inside the pod
     view: idea/pod/Pod/default/shop
     shop: true
+    assumes: { intro: [shop, nodes], say: [requests] }
     intro: This is your pod from close up. It holds your container, and gives it an IP address. You can reach it without knowing its node.
     docker: These are your `docker ps`, `docker logs` and `docker exec`.
     tasks:
@@ -60,6 +63,7 @@ stops:
             text: That is the short list. Add `-o wide` to see the address and the node.
         solution: [kubectl get pods -o wide]
       - text: What has `shop` printed? Guess the command that shows its logs.
+        told: all
         until: { ran: kubectl logs shop, strict: true }
         hints:
           - when: { output: 'pods "pod" not found', latest: true }
@@ -83,6 +87,7 @@ stops:
 
   - name: The shop crashes
     touch: [crash/shop]
+    assumes: { intro: [requests], say: [nodes, placement] }
     intro: Sooner or later, every program crashes.
     docker: The container would stay stopped, unless you had set `--restart`.
     question:
@@ -106,6 +111,8 @@ stops:
           - break: { kind: container-crash, target: default/shop/shop }
       - text: See what `kubectl get pods` says now.
         afterPrevious: true
+        told: [kubectl get pods]
+        touch: false
         until: { ran: kubectl get pods, strict: true, contains: 'ago)' }
         solution: [kubectl get pods]
     say: Each node has an agent, the kubelet, that restarts the containers of its pods.
@@ -117,6 +124,7 @@ stops:
       - kubectl get pod shop || kubectl run shop --image=orrery/shop:1.0
       - wait: { pods: shop, are: ready }
       - sleep 4
+    assumes: { intro: [shop], say: [shop, requests] }
     intro: The shop survived a crash. This time you remove the whole pod.
     docker: '`docker rm -f shop`'
     question:
@@ -135,6 +143,7 @@ stops:
       evidence: { text: The shop is closed again. }
     tasks:
       - text: Work out the command that deletes your pod. Most have the form `kubectl VERB TYPE NAME`.
+        told: all
         until: [{ objects: Pod/shop, count: 0 }, { requests: unanswered, count: 8.. }]
         hints:
           - text: The verb is `delete`, the type is `pod`, and the name is in the picture.
@@ -145,11 +154,13 @@ stops:
     prepare:
       - kubectl delete pods --all
     prepareReason: The nodes have been cleared for the reopening.
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: Your customers are waiting, so give them a proper welcome. The shop's page shows whatever is in the variable `GREETING`.
     docker: '`--env` does what `-e` does.'
     tasks:
       - text: Run `shop` again, with your own words in place of the dots.
         example: kubectl run shop --image=orrery/shop:1.0 --env="GREETING=…"
+        told: [shop]
         until: [{ pods: shop, are: ready, where: { spec.containers.0.env.GREETING.value: { exists: true, not: … } } }, { requests: answered, count: 14.. }]
         hints:
           - when: { pods: shop, where: { spec.containers.0.env.GREETING.value: … } }
@@ -175,6 +186,7 @@ stops:
       - wait: { pods: baker, are: ready }
       - wait: { pods: cook, are: ready }
       - wait: { pods: waiter, are: ready }
+    assumes: { intro: [shop], say: [cook] }
     intro: Three new pods have moved in beside your shop. They all look innocent, but one has stolen coins hidden inside.
     cook:
       defeat: I will be back!
@@ -201,6 +213,7 @@ stops:
         solution: [kubectl logs waiter, kubectl exec cook -- ls /pocket]
       - text: Those are your coins! Remove the thief's pod, and no other.
         afterPrevious: true
+        told: [Pod, shop]
         until: [{ objects: Pod/cook, count: 0 }, { pods: baker, are: old }, { pods: waiter, are: old }, { pods: shop }]
         hints:
           - *baker

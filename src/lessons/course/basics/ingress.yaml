@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: Ingress and Gateway
@@ -95,6 +95,7 @@ stops:
       - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-worker -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - wait: { requests: unanswered, count: 4.. }
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: Customers type `shop.test`, and get nothing. You have a rule that sends them to the shop, called an Ingress. But a rule needs a proxy that follows it.
     docker: It is like nginx or Traefik in front of your Compose services.
     tasks:
@@ -117,10 +118,12 @@ stops:
     prepare:
       - users: { to: 'http://kind-worker/api', host: shop.test, perSecond: 3 }
       - sleep 3
+    assumes: { intro: [shop, stock] }
     intro: Your phone app asks `shop.test/api` for the stock, but gets the shop's front page.
     wrongPage: Welcome
     tasks:
       - text: Send `/api` to the Service `stock`, and keep the front page for the shop. The rule in the file is your model.
+        told: [shop, stock]
         until:
           - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, pathType: Prefix, backend.service.name: stock } } } }
           - { reaches: 'http://kind-worker/api', host: shop.test, contains: teapots }
@@ -171,6 +174,7 @@ stops:
     prepare:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 8
+    assumes: { intro: [shop, stock, requests], say: [shop] }
     intro: The shop now sells honey too, on the page `/apiary`.
     question:
       ask: An Ingress sends the prefix `/api` to the stock app, and `/` to the shop. Who gets `/apiary`?
@@ -196,6 +200,7 @@ stops:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 3
     request: curl -sS www.shop.test
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: Some customers put `www.` in front of every address. That name leads to the same proxy.
     question:
       ask: An Ingress has rules only for the host `shop.test`. What does a request for `www.shop.test` get?
@@ -213,6 +218,7 @@ stops:
     tasks:
       - text: Press "Send a request" to ask for `www.shop.test`.
         mark: '<h1>404'
+        told: [shop]
         until:
           - { output: 404 Not Found }
           - { objects: Ingress/shop }
@@ -259,6 +265,7 @@ stops:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 8
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, stock], say: [soup, requests] }
     intro: The cook has renamed your Services, and mixed up the rules of your Ingress.
     wrongPage: Pay the cook
     cook:
@@ -267,6 +274,7 @@ stops:
     tasks:
       - text: Find out who is behind each door. Then give `/` back to the shop, and `/api` to the stock app.
         example: curl shop.test/api
+        told: [shop]
         until:
           - { reaches: 'http://kind-worker/api', host: shop.test, contains: teapots in stock }
           - { reaches: 'http://kind-worker/', host: shop.test, contains: pod shop- }
@@ -338,9 +346,11 @@ stops:
       - users: { to: Gateway/default/public, host: shop.test, perSecond: 3 }
       - sleep 6
     prepareReason: A Gateway takes over from the Ingress, and your Services have their names back.
+    assumes: { intro: [stock] }
     intro: The Gateway API is the successor of Ingress, and splits it in two. A Gateway is the door, and an HTTPRoute holds the rules.
     tasks:
       - text: The Gateway `public` has no rules yet. In this route, `parentRefs` names the Gateway, and `backendRefs` names a Service. Apply it.
+        told: [public, HTTPRoute]
         until:
           - { objects: HTTPRoute/shop }
           - { reaches: Gateway/default/public, host: shop.test, contains: pod shop- }
@@ -388,10 +398,12 @@ stops:
       - kubectl apply -f route.yaml
       - sleep 6
     prepareReason: Your route now has a second backend, for the cook's soup.
+    assumes: { intro: [shop, soup, requests], say: [requests] }
     intro: The cook begs for one customer in ten. An HTTPRoute can grant that, because it divides requests by weight.
     wrongPage: Pay the cook
     tasks:
       - text: Be generous, and give him half of your customers. Set both weights to 50, and apply the file.
+        told: [shop, '50']
         until: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 50, spec.rules.0.backendRefs.shop.weight: 50 } }
         solution:
           - write:
@@ -422,10 +434,12 @@ stops:
       - text: Nobody wants soup. Delete his pod, and see whether his half comes back to you.
         example: kubectl delete pod soup
         afterPrevious: true
+        told: all
         until: { pods: soup, count: 0 }
         solution: [kubectl delete pod soup]
       - text: His customers now get an error. Get every one of them back to the shop.
         afterPrevious: true
+        told: [shop]
         until:
           - any:
               - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 0 } }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: Jobs and CronJobs
@@ -89,14 +89,17 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 1 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [invoices, shop] }
     intro: A program sends one invoice and exits, so a Deployment would restart it for ever. A Job runs pods only until enough have succeeded. This one has four parts, one for each invoice.
     docker: Each pod is like one `docker run` that ends with exit code 0.
     tasks:
       - text: Apply the file, and watch the Job count to four beside your shop.
+        told: [invoices]
         until: { objects: Job/invoices, where: { status.succeeded: 4 } }
         solution: [kubectl apply -f job.yaml]
       - text: Finished pods stay, with their logs. Run `kubectl logs job/invoices`.
         mark: Invoice sent
+        told: [kubectl logs]
         until: { ran: kubectl logs, strict: true, contains: Invoice sent }
         solution: [kubectl logs job/invoices]
     say: Four pods have succeeded, so the Job is complete and starts no more.
@@ -126,6 +129,7 @@ stops:
     prepareReason: Each batch of invoices needs a new Job.
     let:
       pod: { pods: job-name=invoices, are: ready, take: metadata.name }
+    assumes: { intro: [invoices], say: [invoices] }
     intro: The next batch of invoices is on its way, and the mail server is slow today.
     question:
       ask: 'A Job''s pod has `restartPolicy: Never`, and crashes before its work is done. What happens?'
@@ -142,12 +146,15 @@ stops:
       evidence: { text: 'The Job waited a moment, and started another pod.' }
     tasks:
       - text: Press "Crash a pod", and wait a few seconds.
+        told: [invoices]
         until: [{ objects: Job/invoices, where: { status.failed: { atLeast: 1 }, status.ready: 1 } }]
         solution:
           - break: { kind: container-crash, target: default/$pod/send }
         showsAnswer: true
       - text: How stubborn is it? Crash every new pod until the Job gives up, and watch the pauses.
         afterPrevious: true
+        told: [invoices]
+        touch: [crash]
         until: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True' } }
         hints:
           - when: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
@@ -167,6 +174,7 @@ stops:
       - kubectl apply -f job.yaml
       - wait: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
     prepareReason: Each batch of invoices needs a new Job.
+    assumes: { intro: [orders] }
     intro: This is the Job's file. Yesterday's run is complete, and there are four new orders.
     question:
       ask: You apply the unchanged file of a Job that is complete. What happens?
@@ -183,6 +191,7 @@ stops:
       evidence: { text: 'kubectl says "unchanged", and no pod is added.', mark: unchanged }
     tasks:
       - text: Apply the file as it is.
+        told: [kubectl apply]
         until: { ran: kubectl apply, strict: true, contains: unchanged }
         solution: [kubectl apply -f job.yaml]
     say: A Job runs only once. To run it again, you delete it and create it anew.
@@ -236,6 +245,7 @@ stops:
       - kubectl delete job invoices --ignore-not-found
       - kubectl apply -f cron.yaml
     prepareReason: From now on, a CronJob creates the Jobs.
+    assumes: { intro: [invoices, placement, requests], say: [invoices] }
     intro: You do not want to do this by hand every day. A CronJob creates a new Job on a schedule. This one would run at 3:00 every night.
     tasks:
       - text: Your customers will not wait that long. Send invoices every minute, and watch two runs finish.
@@ -243,6 +253,7 @@ stops:
           # minute hour day month weekday
           # A star means "every".
           schedule: '30 * * * *'  # at half past
+        told: [invoices, send, Job, CronJob]
         until:
           - { objects: Job, count: 2.., where: { metadata.ownerReferences.0.kind: CronJob, status.succeeded: 1 } }
           - { objects: CronJob, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *', '0-59 * * * *', '0/1 * * * *', '@every 1m', '@every 60s'] } } }
@@ -303,12 +314,14 @@ stops:
       - kubectl apply -f cron.yaml
       - wait: { objects: CronJob/invoices, where: { status.active: { length: 3 } } }
     prepareReason: Business has grown, and each run now has six invoices.
+    assumes: { intro: [invoices, requests] }
     intro: Each row is one run of six invoices. Where two runs overlap, customers are billed twice.
     cook:
       taunt: This time it was not even me!
       defeat: On time? How dull.
     tasks:
       - text: Rule out overlaps, and let every run finish.
+        told: [invoices]
         until: { objects: CronJob/invoices, where: { spec.concurrencyPolicy: Forbid, spec.suspend: { not: true }, status.active: { length: 1 } } }
         hints:
           - when: { objects: CronJob/invoices, count: 0 }
@@ -349,6 +362,7 @@ stops:
           - kubectl apply -f cron.yaml
       - text: Now the runs are late. Finish one every minute, with as few pods at a time as you can.
         afterPrevious: true
+        told: [invoices]
         until:
           - &minutely { objects: CronJob/invoices, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *'] }, spec.concurrencyPolicy: Forbid } }
           - &work { objects: CronJob/invoices, where: { spec.jobTemplate.spec.completions: 6, spec.jobTemplate.spec.template.spec.containers.0.command.2: { contains: 'sleep 20;' } } }
@@ -398,9 +412,11 @@ stops:
     mark: schedule
     speed: 2
     prepare: [kubectl delete jobs --all]
+    assumes: { intro: [invoices, shop, placement, requests], say: [placement] }
     intro: The mail server is being repaired today. The shop stays open, but the invoices have to wait.
     tasks:
       - text: 'Pause the CronJob without deleting it. Add `suspend: true` below `schedule`, and apply the file.'
+        told: [invoices, suspend, 'true']
         until: { objects: CronJob/invoices, where: { spec.suspend: true, status.active: { length: 0 } } }
         hints:
           - when: { objects: CronJob/invoices, where: { spec.suspend: true } }

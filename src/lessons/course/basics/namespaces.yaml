@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Names and namespaces
@@ -129,11 +129,13 @@ stops:
       - wait: [{ pods: all, are: ready, count: 2 }, { rules: shop, count: 2 }, { rules: stock, namespace: depot }]
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 1 }
       - wait: { requests: unanswered, count: 5.. }
+    assumes: { intro: [stock, shop], say: [stock, shop] }
     intro: Your stock page is broken. The Service `stock` has moved from `default` to the depot team's namespace, a kind of folder.
     docker: Compose projects keep their names apart in a similar way.
     tasks:
       - text: '`kubectl get services` shows only your namespace. Add `-n depot` to look into theirs, or `-A` to see all of them.'
         mark: stock
+        told: all
         until: { ran: kubectl get, strict: true, contains: stock }
         hints:
           - when: { ran: kubectl get services, strict: true, latest: true }
@@ -158,6 +160,7 @@ stops:
       - wait: { pods: client, are: ready }
       - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
       - sleep 3
+    assumes: { intro: [stock, client], say: [requests] }
     intro: A longer name says where to look. The Service comes first and its namespace second, as in `stock.depot`.
     question:
       ask: A pod calls a Service in another team's namespace, by a name that includes the namespace. What happens?
@@ -175,6 +178,7 @@ stops:
       evidence: { text: The requests cross into `depot`. }
     tasks:
       - text: The pod `client` cannot find `stock` either. In the picture, make it call `stock.depot`.
+        told: all
         until: { requests: answered, count: 2.. }
         solution:
           - users: { name: client, to: 'http://stock.depot', from: Pod/default/client, perSecond: 1.5 }
@@ -185,6 +189,7 @@ stops:
     prepare:
       - users: { name: client, to: 'http://stock.test', from: Pod/default/client, perSecond: 1.5 }
       - sleep 3
+    assumes: { intro: [stock, client, requests], say: [stock, requests] }
     intro: You want a copy of the stock app to experiment with. The client is already calling `stock.test`, which does not exist yet.
     question:
       ask: One namespace has a Service named `stock`. You apply another Service `stock` in a second namespace. What happens?
@@ -199,8 +204,10 @@ stops:
           reply: That would happen in the same namespace. In another one, it is another object.
           happens: { objects: Service/stock, namespace: depot, count: 0 }
       evidence: { text: Both `stock.test` and `stock.depot` exist now. }
+    files: [stock.yaml]
     tasks:
       - text: Give the client its answer. Use `kubectl create namespace NAME`, and then apply `stock.yaml` in that namespace.
+        told: [test, stock]
         until:
           - { rules: stock, namespace: test }
           - { objects: Service/stock, namespace: depot }
@@ -234,6 +241,7 @@ stops:
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 2 }
       - sleep 6
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [stock, shop], say: [kitchen] }
     intro: The shop calls the name in `STOCK_HOST`. But the cook has carried off the stock, and the depot is gone.
     cook:
       taunt: Stock? What stock? I see none in here.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: NetworkPolicy
@@ -78,6 +78,7 @@ stops:
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 2, patienceMs: 2000 }
       - users: { name: blog, to: 'http://stock', from: Pod/default/blog, perSecond: 1, patienceMs: 2000 }
       - wait: { requests: answered, count: 8.. }
+    assumes: { intro: [stock, blog, requests], say: [shop, blog] }
     intro: The cook has broken into your blog's pod, and is using it to read your stock. Nothing stops him, because every pod may connect to every other.
     docker: It is as if all containers shared one Docker network.
     tasks:
@@ -101,6 +102,7 @@ stops:
     edit: policy.yaml
     mark: policyTypes
     speed: 2
+    assumes: { intro: [shop], say: [stock, blog, requests] }
     intro: '`podSelector` says who is behind the wall. Gates go into `ingress`, which here means incoming connections.'
     tasks:
       - text: 'Add a gate for the pods with the label `app: shop`, and apply the file.'
@@ -153,6 +155,7 @@ stops:
     edit: strict.yaml
     speed: 2
     prepare: [sleep 20]
+    assumes: { intro: [shop, stock], say: [requests] }
     intro: A worried colleague has written another policy for the stock pods, in `strict.yaml`. It has no gate at all.
     question:
       ask: One policy lets the shop in. You add a second for the same pods, which allows nothing. Does the shop still get in?
@@ -179,6 +182,7 @@ stops:
     prepare:
       - kubectl delete networkpolicy allow-nothing --ignore-not-found
     prepareReason: The second policy changed nothing, so your colleague has taken it back.
+    assumes: { intro: [shop, blog], say: [blog] }
     intro: The cook is still knocking. Think like him for a moment, and try a disguise.
     question:
       ask: 'A policy lets in pods with `app: shop`. You put that label on a running pod that was locked out. Does it get in?'
@@ -196,6 +200,7 @@ stops:
       evidence: { text: The gate opens for the blog. }
     tasks:
       - text: Get the pod `blog` past the gate. `kubectl label pod NAME KEY=VALUE --overwrite` changes a label.
+        told: [blog]
         until:
           - { pods: blog, where: { metadata.labels.app: shop } }
           - { reaches: 'http://stock', from: blog }
@@ -233,12 +238,14 @@ stops:
       - sleep 14
     prepareReason: That was the cook, while you were not looking.
     request: kubectl exec blog -- curl -sS -m 3 stock
+    assumes: { intro: [shop, blog, requests] }
     intro: The cook has rebuilt your gate. His blog gets in, and your shop does not. "Send a request" tries the gate from his pod.
     cook:
       taunt: I am on the guest list, and you are not.
       defeat: It is cold out here.
     tasks:
       - text: Let the shop in, and keep the blog out. The blog has readers, so leave its pod as it is.
+        told: [blog]
         until:
           - &unchanged { pods: blog, where: { metadata.labels.app: shop, metadata.labels.by: cook } }
           - { reaches: 'http://stock', from: track=stable }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: Probes
@@ -57,9 +57,11 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
+    assumes: { intro: [shop, '2.0', 3, requests], say: [requests] }
     intro: Version 2.0 of your shop loads its catalogue for 15 seconds before it answers. A rush is coming, so you want more pods.
     tasks:
       - text: Scale the Deployment `shop` to three pods, and watch your customers.
+        told: all
         until:
           - { pods: app=shop, are: new }
           - { requests: unanswered, count: 8.. }
@@ -78,6 +80,7 @@ stops:
       - kubectl apply -f shop.yaml
       - sleep 40
     prepareReason: The rush is over, and the checks are easier to follow with one pod.
+    assumes: { say: [requests] }
     intro: A readiness probe keeps asking a container whether it is ready.
     docker: It takes the place of an image's `HEALTHCHECK`, which Kubernetes ignores.
     tasks:
@@ -146,6 +149,7 @@ stops:
     mark: 'image:'
     prepare:
       - kubectl rollout status deployment shop --timeout=60s || true
+    assumes: { intro: ['2.1', requests], say: [shop, requests] }
     intro: Version 2.1 has a bug. After a minute it answers everything with an error, although its process keeps running.
     question:
       ask: A container's readiness probe starts to fail, and keeps failing. What does Kubernetes do?
@@ -208,6 +212,7 @@ stops:
     speed: 10
     prepare:
       - sed -i 's/shop:2.0/shop:2.1/' shop.yaml
+    assumes: { intro: [shop, 3, nodes], say: [shop, requests] }
     intro: A liveness probe checks whether the container is stuck. After three failures in a row, the node steps in.
     question:
       ask: A container's liveness probe fails three times in a row. What happens?
@@ -225,6 +230,7 @@ stops:
     tasks:
       - text: Make the shop recover by itself the next time it hangs. A `livenessProbe` is written just like the other probe.
         mark: readinessProbe
+        told: [shop, livenessProbe]
         until:
           - { restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }
           - { endpoints: shop }
@@ -319,12 +325,14 @@ stops:
       - kubectl apply -f shop.yaml
       - wait: { restarts: app=shop, count: 2.. }
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, '2.0', requests], say: [shop] }
     intro: The cook has made your file "safer".
     cook:
       taunt: You can never be too careful!
       defeat: I was only trying to help.
     tasks:
       - text: Open the shop on version 2.0. It must still be restarted if it ever hangs.
+        told: [shop]
         until:
           - pods: app=shop
             are: ready
@@ -421,6 +429,7 @@ stops:
               port: 8080
             periodSeconds: 2
             failureThreshold: 3  # gives up after 3 tries
+        told: [shop]
         until:
           - pods: app=shop
             are: ready

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Permissions with RBAC
@@ -74,6 +74,7 @@ stops:
       - wait: { pods: app=support, are: ready }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [support, requests] }
     intro: Your support tool cannot list the pods. It signs in with a ServiceAccount, and a new one has no permissions.
     docker: Whoever can use Docker's socket may do everything. Kubernetes checks each request.
     tasks:
@@ -86,6 +87,7 @@ stops:
           kubectl create rolebinding support-helper \
             --role=helper \
             --serviceaccount=default:support
+        told: [RoleBinding]
         until:
           - { can: list pods, as: 'system:serviceaccount:default:support' }
           - { objects: RoleBinding, where: { roleRef.name: helper } }
@@ -110,6 +112,7 @@ stops:
     edit: role.yaml
     mark: verbs
     choices: { cell: delete-pods }
+    assumes: { intro: [support], say: [support] }
     intro: Support has found the stuck pod, but may not delete it. A Role lists types of objects under `resources`, and what may be done with them under `verbs`.
     question:
       ask: You add a verb to a Role that is already bound to an account. When can the account use it?
@@ -152,9 +155,12 @@ stops:
     prepare:
       - kubectl get namespace depot || kubectl create namespace depot
       - kubectl create deployment stock --image=orrery/stock:1.0 -n depot
+    assumes: { intro: [support, stock] }
     intro: The stock app runs in the namespace `depot`, and there support is locked out again. A Role and its binding count only in their own namespace.
+    files: [role.yaml]
     tasks:
       - text: Create the same Role there, from `role.yaml`.
+        told: [Role]
         until: { objects: Role/helper, namespace: depot }
         hints:
           - when: { output: unchanged, strict: true, latest: true }
@@ -166,6 +172,7 @@ stops:
           kubectl create rolebinding support \
             --role=helper \
             --serviceaccount=default:support
+        told: [support]
         until:
           - { can: list pods, as: 'system:serviceaccount:default:support', namespace: depot }
           - { objects: RoleBinding, namespace: depot, where: { roleRef.name: helper } }
@@ -195,6 +202,7 @@ stops:
             - apiGroups: [""]
               resources: [secrets]
               verbs: [list]
+    assumes: { intro: [payment, cook, requests], say: [payment] }
     intro: The Role `audit` should only show which Secrets exist. It allows `list` for all of them, but not `get` for a single one.
     question:
       ask: An account may `list` Secrets, but not `get` them. What can it see?
@@ -211,6 +219,7 @@ stops:
       evidence: { text: 'That is your payment key, in base64.', mark: 'key:' }
     tasks:
       - text: Bind the Role `audit` with its switch.
+        told: [RoleBinding]
         until:
           - { can: list secrets, as: 'system:serviceaccount:default:support' }
           - { objects: RoleBinding, where: { roleRef.name: audit } }
@@ -222,6 +231,7 @@ stops:
         solution: ['kubectl get secrets -o yaml --as=system:serviceaccount:default:support']
       - text: That is your payment key! Take the permission back before the cook hears of it. `kubectl get rolebindings -o wide` shows who has which Role.
         afterPrevious: true
+        touch: false
         until: [{ can: list secrets, as: 'system:serviceaccount:default:support', count: 0 }, { can: list pods, as: 'system:serviceaccount:default:support' }]
         hints:
           - when: { can: list pods, as: 'system:serviceaccount:default:support', count: 0 }
@@ -266,6 +276,7 @@ stops:
                 command: [sh, -c, 'while true; do kubectl delete pods -l app=shop --wait=false; sleep 10; done']
       - wait: { load: failing, count: 100 }
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [support, cook, requests], say: [support, cook] }
     intro: Your pods vanish before they can serve anybody. The cook is not even hiding. "I have permission," he says.
     cook:
       taunt: Another pod? Thank you very much!
@@ -273,6 +284,7 @@ stops:
     tasks:
       - text: Take that permission away from him. Support must still be able to list and delete pods.
         target: false
+        told: [support]
         until:
           - { can: delete pods, as: 'system:serviceaccount:default:cook', count: 0 }
           - { can: list pods, as: 'system:serviceaccount:default:support' }

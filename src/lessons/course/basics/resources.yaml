@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: Resource requests
@@ -135,10 +135,12 @@ stops:
       - sleep 5
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
       - wait: { requests: unanswered, count: 6.. }
+    assumes: { intro: [shop, nodes, placement, requests], say: [nodes, requests] }
     intro: Your shop is closed, because its pod has no node. Yet both nodes are almost idle.
     tasks:
       - text: Ask the cluster why. Describe the shop's pod, and read the events at the end.
         mark: Insufficient cpu
+        told: [kubectl]
         until: { ran: kubectl, strict: true, contains: Insufficient cpu }
         hints:
           - text: Run `kubectl describe pods -l app=shop --show-events`.
@@ -153,10 +155,12 @@ stops:
     mark: 'image:'
     touch: [request]
     speed: 2
+    assumes: { intro: [shop, nodes, requests], say: [nodes] }
     intro: The shop requests 2 CPUs, and neither node has that much left. CPU is counted in thousandths, so `600m` is 0.6 CPUs. `Mi` is about a megabyte.
     introIf: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 2 } }
     tasks:
       - text: In the picture, drag the edge of the new pod to the left until it fits.
+        told: [shop, requests cpu]
         until:
           - { pods: app=shop, are: ready }
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 1 } } }
@@ -172,6 +176,7 @@ stops:
               cpu: 250m
               memory: 32Mi
         afterPrevious: true
+        told: [shop]
         until: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 600m, spec.containers.0.resources.requests.memory: 64Mi } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
@@ -232,6 +237,7 @@ stops:
               image: photos:1.0
               cpuMillis: 2000
       - kubectl set resources deployment shop --requests=cpu=600m,memory=64Mi
+    assumes: { intro: [shop, photos, 2, nodes, requests], say: [nodes, requests] }
     intro: A new app resizes the shop's product photos. It works hard, but its request is small.
     question:
       ask: A pod requests 0.25 CPUs, but its program could keep 2 busy. The node is almost idle. What happens?
@@ -248,6 +254,7 @@ stops:
       evidence: { text: It uses CPU that others have reserved but leave idle. }
     tasks:
       - text: Apply `photos.yaml`, and watch the thin bar of what is really used.
+        told: all
         until:
           - { pods: app=photos, are: ready }
           - { objects: Deployment/photos }
@@ -261,6 +268,7 @@ stops:
     prepare:
       - kubectl delete deployment photos --ignore-not-found
     prepareReason: The photos are done, so their app has given its room back.
+    assumes: { intro: [shop, photos, 4, 2, nodes, placement, requests], say: [2, nodes, placement] }
     intro: The photos are done, and a sale is coming. You want four shop pods.
     question:
       ask: Two almost idle nodes each have 0.9 CPUs for the shop. You ask for four pods that each request 0.6. How many run?
@@ -279,6 +287,7 @@ stops:
     tasks:
       - text: Scale the Deployment `shop` to four pods.
         target: false
+        told: all
         until:
           - { pods: app=shop, count: 4 }
           - { pods: app=shop, are: ready, count: 2.. }
@@ -294,9 +303,11 @@ stops:
     speed: 2
     prepare:
       - kubectl scale deployment shop --replicas=4
+    assumes: { intro: [shop, stock, 2, 4, requests], say: [requests] }
     intro: Two shop pods are still waiting, and the sale is about to start.
     tasks:
       - text: Get all four shop pods running. Keep their requests, and keep both stock pods.
+        told: [stock, shop]
         until:
           - { pods: app=shop, are: ready, count: 4.., where: { spec.containers.0.resources.requests.cpu: { atLeast: 600m } } }
           - { pods: app=stock, are: ready, count: 2.., where: { spec.containers.0.resources.requests.cpu: { above: 0 } } }
@@ -430,12 +441,14 @@ stops:
                     resources: { requests: { cpu: 2 } }
       - sleep 5
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, 2, nodes, requests], say: [placement] }
     intro: The shop needs 2 CPUs, and neither node has that much left. Click a pod to delete it, and its replacement looks for a seat.
     cook:
       taunt: No seat for your shop? What a pity.
       defeat: I never liked this game.
     tasks:
       - text: Seat all five apps, without changing a request. Can you do it in two moves?
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 2 } }
           - { pods: app=stock, are: ready, where: { spec.containers.0.resources.requests.cpu: 1250m } }
@@ -479,10 +492,12 @@ stops:
     prepare:
       - kubectl delete deployment search mail blog --ignore-not-found --cascade=foreground
       - sleep 5
+    assumes: { intro: [shop, 4, requests], say: [4] }
     intro: The cook's guests have gone home, but he has left your shop with a request of 2 CPUs.
     tasks:
       - text: Get four shop pods running, with `600m` each. This command changes a request without a file.
         example: kubectl set resources deployment NAME --requests=cpu=250m
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: 600m } }
           - { objects: Deployment/shop, where: { spec.replicas: 4 } }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: Rolling updates and rollback
@@ -65,11 +65,13 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
+    assumes: { intro: [shop, '1.1', requests], say: [requests] }
     intro: Version 1.1 is ready, and the shop is full of customers. Somebody has set this Deployment to stop all old pods before it starts new ones.
     docker: '`docker compose up` also stops a container before it starts the new one.'
     tasks:
       - text: Release version 1.1, and watch your customers.
         example: kubectl set image deployment/shop shop=orrery/shop:1.1
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
@@ -84,6 +86,7 @@ stops:
   - name: A few at a time
     edit: shop.yaml
     speed: 2
+    assumes: { intro: ['1.0', '1.1'], say: [requests] }
     intro: A rolling update swaps a few pods, and waits until they are ready. Your file still says 1.0, so try it on the way back.
     tasks:
       - text: Change `Recreate` to `RollingUpdate`, and apply the file.
@@ -187,6 +190,7 @@ stops:
                             seconds: 2
       - kubectl apply -f shop.yaml
       - kubectl rollout status deployment shop
+    assumes: { intro: ['3.0'], say: [3, requests] }
     intro: It is Friday afternoon, and version 3.0 crashes as soon as it starts. Nobody has noticed yet.
     question:
       ask: You roll out a version whose pods never become ready. What happens?
@@ -212,9 +216,11 @@ stops:
 
   - name: Go back
     touch: [undo]
+    assumes: { intro: [4] }
     intro: A Deployment remembers its earlier templates. Each is called a revision.
     tasks:
       - text: Get four healthy pods back before the weekend.
+        told: [Deployment]
         until:
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:3.0' } } }
           - { pods: app=shop, are: ready, count: 4 }
@@ -234,6 +240,7 @@ stops:
       - kubectl set image deployment/shop shop=orrery/shop:2.0; kubectl rollout status deployment shop
       - sleep 5
     prepareReason: That is your colleague's release.
+    assumes: { intro: ['2.0'], say: ['1.1'] }
     intro: On Monday, a colleague releases 2.0 and changes the greeting in the ConfigMap. Look at what your page says now!
     question:
       ask: A release has changed both the image and a ConfigMap. What does `rollout undo` bring back?
@@ -309,6 +316,7 @@ stops:
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:2.0","env":[{"name":"GREETING","value":"Soup! Pay the cook"}]}]}}}}'
       - sleep 12
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, nodes, placement], say: [nodes, placement] }
     intro: The greeting is now part of the pod template, and the cook has kindly released a new one. But your nodes are full.
     wrongPage: Pay the cook
     cook:
@@ -316,6 +324,7 @@ stops:
       defeat: Twenty coins? For a teapot?
     tasks:
       - text: Get his rollout moving, without ever closing the shop.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:2.0', spec.containers.0.env.GREETING.value: { contains: Soup } } }
           - { objects: Deployment/shop, where: { spec.replicas: { atLeast: 4 }, spec.template.spec.containers.0.resources.requests.cpu: 1500m } }
@@ -342,6 +351,8 @@ stops:
             kubectl patch deployment shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":2}}}}'
       - text: His pods sell soup! An earlier release showed the price of a teapot. Bring that one back with kubectl.
         afterPrevious: true
+        told: [shop]
+        touch: false
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }
         always:
@@ -369,9 +380,11 @@ stops:
       - kubectl rollout status deployment shop
       - sleep 5
     prepareReason: From now on, only one pod at a time gives way.
+    assumes: { intro: [shop, '1.0', '1.1', requests] }
     intro: The release with the price still runs version 1.0. At the start of this lesson, that update closed your shop.
     tasks:
       - text: Release version 1.1 with kubectl. Keep the price, and keep the shop open.
+        told: [shop]
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }

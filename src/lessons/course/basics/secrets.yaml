@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 5
 marking: strict
 title: Secrets
@@ -58,12 +58,14 @@ stops:
       - wait: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
+    assumes: { intro: [shop, requests] }
     intro: Your shop now takes payments, and cannot start without the key for them. That belongs in a Secret, which is like a ConfigMap for passwords.
     tasks:
       - text: Create the Secret with a command, so that no file holds the password. It gets one entry, named `key`.
         example: |
           kubectl create secret generic payment \
             --from-literal=key=teapot123
+        told: [Secret]
         until:
           - { objects: Secret/payment, where: { data.key: '*' } }
           - { endpoints: shop }
@@ -153,6 +155,7 @@ stops:
                             secretKeyRef:
                               name: payment
                               key: key
+    assumes: { intro: [payment, shop] }
     intro: A volume is a folder that a container can mount. `shop.yaml` now makes one from the Secret.
     docker: Compose also mounts its `secrets` as files.
     tasks:
@@ -162,6 +165,7 @@ stops:
             - name: photos
               mountPath: /var/photos
         mark: 'image:'
+        told: [shop, payment]
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.volumeMounts.*.mountPath: /etc/payment } }
           - { pods: app=shop, are: old, count: 0 }
@@ -225,6 +229,7 @@ stops:
     prepare:
       - write: *mounted
       - kubectl apply -f shop.yaml; kubectl rollout status deployment shop
+    assumes: { intro: [payment], say: [nodes] }
     intro: The payment company has sent you a new key, `kettle456`.
     question:
       ask: You change a Secret that a pod has as a variable and as a file. Which of them gets the new value?
@@ -275,6 +280,7 @@ stops:
       - kubectl apply -f shop.yaml
       - sleep 5
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, note], say: [shop, accountant] }
     intro: You changed the key once more last night, and wrote it down nowhere. Now the cook has deleted the Secret, and the shop cannot start. He has left a Secret named `note` in its place.
     cook:
       taunt: No key, no payments. Do read my note!
@@ -282,6 +288,7 @@ stops:
     tasks:
       - text: Find last night's key, and reopen the shop with it.
         target: false
+        told: [Secret]
         until:
           - &restored { objects: Secret, where: { data.key: { contains: b29sb25nNzg5 } } }
           - { endpoints: shop }

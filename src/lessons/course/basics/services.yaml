@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Services and labels
@@ -67,10 +67,12 @@ stops:
     let:
       ip: { pods: app=shop, where: { spec.nodeName: kind-worker }, take: status.podIP }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
+    assumes: { intro: [client, requests], say: [shop, client, requests] }
     intro: So far, a Service that was set up for you has brought your customers to the pods. It is the pipe above them. Do you really need it?
     tasks:
       - text: Delete the Service, and watch your customers.
         example: kubectl delete service shop
+        told: [Service]
         until:
           - { objects: Service/shop, count: 0 }
           - { requests: unanswered, count: 3.. }
@@ -85,6 +87,7 @@ stops:
     shop: true
     choices: { requests: own }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: Pods are replaced all the time, by every update and after every failure.
     question:
       ask: A Deployment replaces its pods. What happens to a request to an old pod's IP address?
@@ -101,6 +104,7 @@ stops:
       evidence: { text: The new pods have new addresses. }
     tasks:
       - text: Delete the shop's pods. They have the label `app=shop`.
+        told: all
         until:
           - { pods: app=shop, are: old, count: 0 }
           - { pods: app=shop, are: new }
@@ -119,10 +123,12 @@ stops:
     touch: [targetPort]
     choices: { requests: own }
     request: kubectl exec client -- curl -sS -m 3 shop
+    assumes: { intro: [shop, client, requests], say: [requests] }
     intro: Pods call a Service by its name and its `port`. It passes each request on to the `targetPort` of a pod.
     docker: Compose services also call each other by name.
     tasks:
       - text: Apply the file, and send a request to the name `shop`.
+        told: [shop]
         until: [{ objects: Service/shop }, { any: [{ output: Failed to connect to shop }, { output: Welcome to the shop }] }]
         hints:
           - when: { objects: Service/shop }
@@ -132,6 +138,7 @@ stops:
         solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
       - text: Make the client reach the shop.
         mark: targetPort
+        told: [shop]
         until:
           - { output: Welcome to the shop }
           - { reaches: 'http://shop', from: client }
@@ -186,6 +193,7 @@ stops:
       - wait: { endpoints: shop, count: 3 }
       - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [requests], say: [requests] }
     intro: A Service uses the ready pods that have every label in its `selector`. That now includes a test pod, where everything is free.
     wrongPage: Everything is free
     tasks:
@@ -223,6 +231,7 @@ stops:
   - name: A typo in the selector
     edit: service.yaml
     mark: 'app: '
+    assumes: { say: [requests] }
     intro: The cluster checks field names and types when you apply a file.
     question:
       ask: You change a Service's selector to a label that no pod has. What happens?
@@ -273,6 +282,7 @@ stops:
       - users: { to: 'http://stock', from: Pod/default/client, perSecond: 2 }
       - wait: { requests: unanswered, count: 4.. }
     prepareReason: The typo in the selector has been corrected, so that the shop has its pods back.
+    assumes: { intro: [stock, requests], say: [cellar] }
     intro: Customers call `stock`, and nobody answers. One of your pods counts the teapots, but the cook has deleted its Service, and torn the `spec` out of the file.
     example: |
       spec:
@@ -288,6 +298,7 @@ stops:
     tasks:
       - text: Let your customers see how many teapots are left.
         target: false
+        told: [stock]
         until:
           - { requests: answered, count: 4.. }
           - { load: failing, count: 0 }

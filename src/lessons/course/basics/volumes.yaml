@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 6
 marking: strict
 title: Volumes and StatefulSets
@@ -110,6 +110,7 @@ stops:
       - wait: { rules: stock }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
       - wait: { requests: answered, count: 3.. }
+    assumes: { intro: [shop, orders], say: [shop] }
     intro: Orders keep getting lost. The shop saves each one as a file in its container, so try that yourself.
     tasks:
       - text: Save an order as a file in the container.
@@ -119,6 +120,7 @@ stops:
       - text: Now end the shop's process, as a crash would.
         example: kubectl exec deployment/shop -- kill 1
         afterPrevious: true
+        told: [shop]
         until:
           - { restarts: app=shop }
           - { pods: app=shop, are: ready }
@@ -149,10 +151,12 @@ stops:
     docker: '`mountPath` is the path in `-v /data`.'
     tasks:
       - text: Press + in the pod's folder to save an order there.
+        touch: [write/scratch]
         until: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
         solution: [kubectl exec deployment/shop -- touch /data/order-1.txt]
       - text: Now press "Crash the container".
         afterPrevious: true
+        touch: [crash]
         until:
           - { restarts: app=shop, count: 2.. }
           - { writes: Pod/$second }
@@ -170,6 +174,7 @@ stops:
     prepare:
       - sleep 10
       - kubectl exec deployment/shop -- sh -c 'ls /data | grep . || touch /data/order-1.txt' || true
+    assumes: { intro: [shop], say: [orders] }
     intro: Crashes are not the only danger. Every update of the shop replaces its pod.
     question:
       ask: A pod has a file in an `emptyDir` volume. Its Deployment replaces the pod. Where is the file?
@@ -186,6 +191,7 @@ stops:
       evidence: { text: The new pod has a new folder., view: idea/storage/Deployment/default/shop }
     tasks:
       - text: Click the shop's pod to delete it, and wait for its replacement.
+        told: [shop]
         until:
           - { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
           - { pods: app=shop, are: old, count: 0 }
@@ -204,6 +210,7 @@ stops:
     touch: [write/claim, replace]
     speed: 5
     prepare: [sleep 6]
+    assumes: { intro: [shop, orders] }
     intro: To get a disk that outlives pods, you ask for one with a claim, or PersistentVolumeClaim.
     docker: A claim is like a named volume.
     tasks:
@@ -212,6 +219,7 @@ stops:
         example: |
           persistentVolumeClaim:
             claimName: photos
+        told: [shop]
         until: { pods: app=shop, where: { spec.volumes.*.persistentVolumeClaim.claimName: orders } }
         hints:
           - when: { output: more than 1 volume type, latest: true }
@@ -255,14 +263,18 @@ stops:
                             claimName: orders
           - kubectl apply -f shop.yaml
       - text: The pod needs that claim before it can start. Apply `claim.yaml`, which asks for 1 GiB.
+        told: [shop]
         until: { pods: app=shop, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: orders } }
         solution: [kubectl apply -f claim.yaml]
       - text: Save an order on the disk with +.
         afterPrevious: true
+        touch: [write/claim]
         until: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
         solution: [kubectl exec deployment/shop -- touch /data/order-1.txt]
       - text: Press "Replace the pod".
         afterPrevious: true
+        told: [shop, '1']
+        touch: [replace]
         until:
           - any:
               - { ran: kubectl delete pod, strict: true }
@@ -314,6 +326,7 @@ stops:
       - wait: { pods: app=baskets, are: ready, count: 2 }
       - kubectl exec baskets-1 -- touch /data/basket-42
       - kubectl exec baskets-0 -- touch /data/basket-7
+    assumes: { intro: [baskets, 2], say: [baskets] }
     intro: All pods of a Deployment share its claim, but each database pod needs its own. A StatefulSet numbers its pods, and makes a claim for each.
     question:
       ask: A StatefulSet runs `baskets-0` and `baskets-1`. You delete `baskets-1`. What takes its place?
@@ -330,15 +343,20 @@ stops:
       evidence: { text: 'The new pod has the same name, and got the same disk.' }
     tasks:
       - text: Click the pod `baskets-1` to delete it.
+        told: [baskets-1]
+        touch: ['Pod/default/baskets-1*']
         until: { pods: baskets-1, are: new, where: { status.conditions.Ready.status: 'True' } }
         showsAnswer: true
         solution: [kubectl delete pod baskets-1]
       - text: Close for the night. Press − until no pod runs, and see what is left.
         afterPrevious: true
+        told: [StatefulSet]
+        touch: ['scale-down/StatefulSet/*']
         until: [{ pods: app=baskets, count: 0 }, { objects: StatefulSet/baskets, where: { spec.replicas: 0 } }]
         solution: [kubectl scale statefulset baskets --replicas=0]
       - text: Reopen with two pods. Give `baskets-0` a fresh disk, and let `baskets-1` keep its own. Begin with `kubectl get pvc`.
         afterPrevious: true
+        touch: false
         until:
           - { pods: app=baskets, are: ready, count: 2 }
           - { file: /data/basket-7, in: baskets-0, count: 0 }
@@ -440,6 +458,7 @@ stops:
       - wait: { rules: shop }
       - sleep 8
     prepareReason: That was the cook, while you were not looking.
+    assumes: { intro: [shop, orders, cook], say: [pantry] }
     intro: Your page now shows the orders on the shop's disk. But the cook has swapped that disk.
     wrongPage: No orders
     cook:
@@ -447,6 +466,7 @@ stops:
       defeat: I should have burned that note.
     tasks:
       - text: Get the real orders back onto your page.
+        told: [shop]
         until: [{ pods: app=shop, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: pantry } }, { reaches: Service/default/shop, from: kind-worker, contains: teapots ordered }]
         hints:
           - when: { objects: PersistentVolumeClaim/pantry, count: 0 }

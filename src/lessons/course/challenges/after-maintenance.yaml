@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: The morning after maintenance
@@ -41,6 +41,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [nodes, placement] }
     intro: The workers were serviced last night, and `$app` is still down. The work on `$node` is not finished, so that node must stay empty.
     goal:
       text: All answered for 10 s, nothing on $node

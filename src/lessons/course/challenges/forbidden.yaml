@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Forbidden, despite the Role
@@ -24,6 +24,7 @@ stops:
       - kubectl rollout status deployment $account
     view: idea/cluster
     show: [workers]
+    assumes: { say: [$account] }
     intro: The ServiceAccount `$account` in `$ns` should be able to read the $resource of its namespace, and nothing more. The API server answers it with 403.
     goal:
       text: $account may list $resource, and no more

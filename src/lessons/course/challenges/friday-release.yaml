@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: The Friday release
@@ -44,6 +44,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [$bad] }
     intro: A colleague released a new version of `$app` and went home. It has been down ever since.
     goal:
       text: All requests answered for 10 s

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: 503 from the front door

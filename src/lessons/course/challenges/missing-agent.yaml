@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: One node is not monitored
@@ -32,6 +32,7 @@ stops:
       - sleep 3
     view: idea/cluster
     show: [workers]
+    assumes: { say: [nodes, placement] }
     intro: The DaemonSet `$agent` should run on all three workers, and not on the control plane. It reports that all its pods are ready, but there are only two. Leave the nodes as they are.
     goal:
       text: A ready agent on each of the three workers

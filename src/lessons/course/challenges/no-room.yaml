@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: No room anywhere
@@ -45,6 +45,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [nodes] }
     intro: Somebody gave `$app` a small resource request. Now none of its pods is running. They should keep a request.
     goal:
       text: All answered for 10 s, with a request

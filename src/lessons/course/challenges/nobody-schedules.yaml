@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Pending, without a reason
@@ -17,6 +17,7 @@ stops:
       - "kubectl create deployment $app --image=nginx:1.27 --replicas=2"
       - "sleep 3"
     view: idea/replicas/Deployment/default/$app
+    assumes: { say: [placement] }
     intro: "A colleague has tidied up the control-plane node. Since then, the pods of `$app` stay Pending."
     goal:
       text: Both pods are ready

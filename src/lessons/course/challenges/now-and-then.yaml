@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: It fails now and then
@@ -42,6 +42,7 @@ stops:
       - wait: { requests: unanswered, count: 15.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [$pod, requests] }
     intro: Visitors say that reloading helps. Every pod is healthy, and the new pod `$pod` has to keep running.
     goal:
       text: All answered for 10 s, $pod running

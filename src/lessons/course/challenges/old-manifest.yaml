@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: A manifest from another time
@@ -36,6 +36,7 @@ stops:
       - wait: { requests: unanswered, count: 25.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [requests] }
     intro: The app `$app` is moving here from a very old cluster. Its Service has arrived, but `kubectl apply -f app.yaml` fails. The file has to work from now on.
     goal:
       text: All answered for 10 s, and app.yaml applies

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Only one node gets it wrong
@@ -41,6 +41,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [nodes] }
     intro: Visitors who reach `$app` through `$node` are refused. On the other workers, the same node port $nodePort answers. All nodes are Ready.
     goal:
       text: All requests through $node answered for 10 s

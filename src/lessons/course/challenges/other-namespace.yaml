@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Right name, wrong place
@@ -39,6 +39,7 @@ stops:
       - sleep 3
     view: idea/cluster
     show: [workers]
+    assumes: { say: [$ns] }
     intro: The app `$app` calls `$backend`, which another team runs. That team has just tidied up, and says that its Service works.
     goal:
       text: The log of $app shows an answer from $backend

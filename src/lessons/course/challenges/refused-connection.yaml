@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Connection refused
@@ -16,6 +16,7 @@ stops:
       - "sleep 8"
     view: idea/cluster
     show: [kubectl, apiserver, workers]
+    assumes: { say: [nodes] }
     intro: "Somebody has edited the flags of the API server on `kind-control-plane`. Now kubectl gets no answer."
     goal:
       text: kubectl works again

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: The reserved node stays empty
@@ -35,6 +35,7 @@ stops:
       - wait: [{ pods: app=other, are: ready, count: 2 }, { pods: app=$app, are: unplaced, count: 2 }]
       - sleep 3
     view: idea/replicas/Deployment/default/$app
+    assumes: { say: [nodes] }
     intro: One worker is reserved for `$app`, which must run nowhere else. Its pods are pending. Other apps have to stay off that node.
     goal:
       text: Both pods ready on the reserved node

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Three nodes, and a fourth pod
@@ -39,6 +39,7 @@ stops:
       - wait: { pods: app=$app, namespace: $ns, are: unplaced }
       - sleep 3
     view: idea/rollout/Deployment/$ns/$app
+    assumes: { say: [nodes, placement] }
     intro: The update of `$app` in `$ns` is stuck. Two of its pods must never share a node, and this and later updates have to finish by themselves without taking the app down.
     goal:
       text: Three ready pods with nginx:$tag, one on each worker

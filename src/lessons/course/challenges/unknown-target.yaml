@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: The autoscaler does nothing
@@ -36,6 +36,7 @@ stops:
       - sleep 3
     view: idea/cluster
     show: [workers]
+    assumes: { say: [requests] }
     intro: The autoscaler of `$app` should add pods above $percent % CPU. The only pod has been at full load since it started. An autoscaler needs about a minute to react.
     goal:
       text: The autoscaler has scaled up because of the load

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Secure, and silent
@@ -50,6 +50,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [$caller] }
     intro: Since the security review, calls from the pod `$caller` to `$app` time out. Other pods, such as `stranger`, have to stay locked out.
     goal:
       text: All answered for 10 s, other pods locked out

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: Ready, but refusing connections
@@ -44,6 +44,7 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
+    assumes: { say: [requests] }
     intro: The pods are ready, and the Service lists all three. Still every connection is refused.
     goal:
       text: All requests answered for 10 s

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: API server
@@ -33,9 +33,11 @@ stops:
     prepare:
       - kubectl create serviceaccount monitor
       - kubectl create role reader --verb=get,list --resource=pods
+    assumes: { intro: [shop], say: [2] }
     intro: Whoever writes here controls the shop, so the API server checks who is calling, and what they may do. Your monitoring program is known, but has no rights.
     tasks:
       - text: Let it list pods. Use the switch to give it the Role `reader`.
+        told: [reader]
         until:
           - { can: list pods, as: 'system:serviceaccount:default:monitor' }
           - { can: delete secrets, as: 'system:serviceaccount:default:monitor', count: 0 }
@@ -53,6 +55,7 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [kind-worker, nodes, placement], say: [nodes] }
     intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of kind-worker, and tries to close worker2.
     question:
       ask: With the credentials of one node, somebody tries to change another node. Does it work?
@@ -77,6 +80,7 @@ stops:
 
   - name: A new pod arrives
     choices: { layers: 'traffic,components' }
+    assumes: { intro: [shop, nodes, placement], say: [nodes, placement, requests] }
     intro: The shop needs a second pod, and the scheduler has to pick a node for it. But first it has to hear of it.
     question:
       ask: How soon does the scheduler act on a new pod?
@@ -104,6 +108,7 @@ stops:
     choices: { layers: 'traffic,components' }
     prepare:
       - wait: { pods: app=shop, are: ready, count: 2 }
+    assumes: { intro: [nodes, placement], say: [2, nodes] }
     intro: Now cut the scheduler’s connection to the API server. It can still reach both workers. We then ask for a third pod.
     question:
       ask: The scheduler can reach every worker, but not the API server. Does a new pod start?
@@ -130,6 +135,7 @@ stops:
 
   - name: After an outage
     choices: { layers: 'traffic,components' }
+    assumes: { intro: [placement], say: [3, nodes] }
     intro: The third pod is still waiting. It was announced while the scheduler could not listen.
     question:
       ask: The scheduler was cut off when a pod was created. What happens when it is back?
@@ -156,6 +162,7 @@ stops:
     choices: { layers: 'traffic,components' }
     touch: [switch/apiserver]
     speed: 2
+    assumes: { intro: [requests], say: [requests] }
     intro: Every component depends on the API server. Find out whether your customers do.
     tasks:
       - text: Press the switch on the API server, and watch the customers.

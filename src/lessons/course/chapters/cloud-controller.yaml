@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Cloud controller
@@ -24,6 +24,7 @@ stops:
       - wait: { rules: shop, count: 3 }
       - users: { name: internet, to: Service/default/shop, via: cloud, perSecond: 1 }
       - wait: { requests: unanswered, count: 2.. }
+    assumes: { intro: [shop, nodes] }
     intro: Your shop runs on rented machines, but nobody on the internet can get in. The type of its Service decides who can.
     docker: This is the cloud’s version of publishing a port with `-p`.
     tasks:
@@ -34,12 +35,14 @@ stops:
       - text: Switch the type to LoadBalancer.
         example: kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}'
         afterPrevious: true
+        told: all
         until: { objects: Service/shop, where: { spec.type: LoadBalancer } }
         solution:
           - kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}'
       - text: Look for its public address.
         example: kubectl get service shop
         afterPrevious: true
+        told: [kubectl get]
         until: [{ running: cloud-controller-manager, count: 0 }, { ran: kubectl get, contains: LoadBalancer }]
         mark: pending
         hints:
@@ -51,6 +54,7 @@ stops:
 
   - name: Between cluster and cloud
     choices: { layers: 'traffic,components' }
+    assumes: { say: [nodes, placement] }
     intro: The cloud controller manager watches for such Services. It speaks to the API server on one side, and to the cloud on the other.
     button: Start it again
     buttonAt: cloud-controller-manager
@@ -66,6 +70,7 @@ stops:
       - kubectl expose deployment shop --name=outlet --port=80 --target-port=8080 --type=LoadBalancer
       - sleep 20
       - wait: { objects: Service/outlet }
+    assumes: { intro: [outlet], say: [outlet] }
     intro: You have ordered a second address, for an outlet store. But the cloud’s API is down, and the order has failed.
     question:
       ask: The cloud’s API was down when you asked for a load balancer. What do you have to do once it is back?
@@ -87,6 +92,7 @@ stops:
 
   - name: A machine vanishes
     choices: { layers: 'traffic,components' }
+    assumes: { intro: [nodes], say: [shop, 3, nodes, placement] }
     intro: The cluster gives an unreachable node almost six minutes, because it might come back. Now delete a worker’s machine in the cloud.
     question:
       ask: The cloud deletes a node’s machine. When is its pod replaced?
@@ -111,6 +117,7 @@ stops:
 
   - name: Deleting the Service
     choices: { layers: 'traffic,components' }
+    assumes: { intro: [outlet] }
     intro: The outlet is closing, and its load balancer costs money for as long as it exists.
     question:
       ask: You delete a Service that has a load balancer, and list it right afterwards. What do you find?

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: CNI
@@ -33,9 +33,11 @@ stops:
     prepare:
       - kubectl expose deployment shop --port=80 --target-port=8080
       - wait: { rules: shop }
+    assumes: { intro: [shop, 4, nodes, placement], say: [nodes, placement] }
     intro: Each node lists the addresses of the shop’s pods. The plugins of the two nodes never ask each other, yet no address is given twice.
     tasks:
       - text: Press + until there are four pods, and compare the third number of their addresses.
+        told: all
         until: [{ rules: shop, count: 4 }, { objects: Deployment/shop, where: { spec.replicas: 4 } }]
         solution: [kubectl scale deployment shop --replicas=4]
     say: Each node gives out addresses from a range of its own. So an address also tells every other node where to send the packet.
@@ -53,6 +55,7 @@ stops:
       - wait: { pods: app=shop, count: 1 }
     let:
       address: { pods: app=shop, take: status.podIP }
+    assumes: { intro: [nodes] }
     intro: Back to one pod. We have stopped kube-proxy, the other networking component on each worker.
     question:
       ask: A pod is replaced while kube-proxy is stopped. What address does the new one get?
@@ -70,6 +73,7 @@ stops:
       evidence: { text: The new pod has a new address. }
     tasks:
       - text: Click the pod to delete it, and compare the address of the next one.
+        told: all
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
         solution: [kubectl delete pods -l app=shop]
     say: Addresses come from the network plugin alone, and a new pod gets a new one. Never write a pod’s address down.
@@ -86,6 +90,7 @@ stops:
       - wait: [{ pods: client, are: ready }, { pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 3 }]
     let:
       address: { pods: app=shop, take: status.podIP }
+    assumes: { intro: [stranger], say: [client, stranger, nodes] }
     intro: 'Another team runs a pod, stranger, in a namespace of its own: a folder for its objects. It calls your pod by its address.'
     question:
       ask: A pod calls the address of a pod in another namespace. Does it get through?
@@ -111,6 +116,7 @@ stops:
   - name: Isolation has to be declared
     view: idea/reach/Deployment/default/shop
     touch: true
+    assumes: { intro: [shop, client, stranger], say: [stranger] }
     intro: If you want a wall around the shop, you have to ask for one. It is called a NetworkPolicy.
     tasks:
       - text: Keep the stranger out, but let your client in.
@@ -138,6 +144,7 @@ stops:
     objects: [Deployment/shop, Service/shop]
     prepare:
       - users: stop
+    assumes: { intro: [kind-worker, 4, nodes], say: [nodes] }
     intro: containerd finds the plugin through a file in `/etc/cni/net.d`. Take that file away from kind-worker. We then ask for four pods.
     button: Take the file away
     buttonAt: cni@kind-worker
@@ -152,10 +159,12 @@ stops:
   - name: Inside the node
     choices: { layers: 'components,rules' }
     speed: 2
+    assumes: { intro: [nodes], say: [nodes] }
     intro: Repair the node, and look at what the plugin builds for each pod.
     tasks:
       - text: Put the file back.
         example: ssh kind-worker mv /root/10-kindnet.conflist /etc/cni/net.d
+        told: [Node]
         until: [{ objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }, { rules: shop, count: 4.. }]
         solution:
           - ssh kind-worker mv /root/10-kindnet.conflist /etc/cni/net.d

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: containerd
@@ -45,6 +45,7 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [shop, nodes] }
     intro: Your shop is an image. The kubelet decides what has to run on its node, and calls a container runtime to run it. Here that is containerd.
     docker: Docker itself uses containerd to run your containers.
     tasks:
@@ -56,6 +57,7 @@ stops:
       - text: Stop that container, and watch its pod.
         example: ssh kind-worker 'crictl stop $(crictl ps -q --name shop)'
         afterPrevious: true
+        told: all
         until: [{ restarts: app=shop }, { pods: app=shop, are: ready }]
         solution:
           - ssh kind-worker 'crictl stop $(crictl ps -q --name shop)'
@@ -66,6 +68,7 @@ stops:
     prepare:
       - kubectl set image deployment/shop shop=orrery/shop:3.0
       - wait: { restarts: app=shop, count: 2.. }
+    assumes: { intro: [shop, '3.0'], say: [nodes] }
     intro: When the process exits, the container stops, and the kubelet asks for another. Version 3.0 of the shop has a bug, and exits at once.
     button: Let it keep trying
     until: { restarts: app=shop, count: 4.. }
@@ -136,13 +139,18 @@ stops:
     view: idea/config/Deployment/default/shop
     touch: [raise, replace]
     speed: 2
+    assumes: { intro: [shop] }
     intro: The shop gets its price as an environment variable, from a stored setting called a ConfigMap.
     tasks:
       - text: Raise the price, and see what the shop has.
+        told: [ConfigMap]
+        touch: [raise]
         until: { objects: ConfigMap/prices, where: { data.price: { not: '10' } } }
         solution: ['kubectl patch configmap prices -p ''{"data":{"price":"15"}}''']
       - text: The shop still charges 10. Make it use the new price.
         afterPrevious: true
+        told: all
+        touch: [replace]
         until: [{ pods: app=shop, are: new }, { pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
         hints:
           - text: Waiting does not help. It takes a new process, so replace the pod.
@@ -155,6 +163,7 @@ stops:
     touch: [switch/containerd@kind-worker, scale-up/Deployment/default/shop]
     prepare:
       - sleep 15
+    assumes: { intro: [shop, requests], say: [nodes] }
     intro: containerd has started the shop’s process. Find out whether that process still needs it.
     tasks:
       - text: Press the switch on the runtime, and watch the customers.
@@ -163,6 +172,7 @@ stops:
           - break: { kind: runtime-stop, target: kind-worker }
       - text: Press + to ask for another pod, and see how far it gets.
         afterPrevious: true
+        told: [shop]
         until: [{ faults: runtime-stop }, { pods: app=shop, where: { status.phase: Pending } }, { objects: Deployment/shop, where: { spec.replicas: { atLeast: 2 } } }]
         hints:
           - when: { faults: runtime-stop, count: 0 }
@@ -171,6 +181,7 @@ stops:
           - kubectl scale deployment shop --replicas=2
       - text: Switch the runtime on again.
         afterPrevious: true
+        told: [shop]
         until: [{ faults: runtime-stop, count: 0 }, { pods: app=shop, are: new }, { pods: app=shop, are: unready, count: 0 }]
         solution:
           - heal: all

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Controller manager
@@ -25,15 +25,18 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [shop, requests] }
     intro: Kubernetes is famous for bringing things back. Your shop is one pod, made by hand.
     tasks:
       - text: Click the pod to delete it, and watch the customers.
+        told: all
         until: [{ objects: Pod/shop, count: 0 }, { requests: unanswered, count: 4.. }]
         solution: [kubectl delete pod shop]
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
     choices: { layers: 'traffic,components' }
+    assumes: { intro: [3], say: [shop, 3, requests] }
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     docker: Compose has `replicas` too, but counts only when you run `up`.
     typed: true
@@ -46,13 +49,16 @@ stops:
   - name: Compare, and close the gap
     choices: { layers: 'traffic,components' }
     touch: [scale-up/Deployment/default/shop, scale-down/Deployment/default/shop]
+    assumes: { intro: [5, 3] }
     intro: The Deployment has the number that you want, the desired state. The pods are what exists, the actual state.
     tasks:
       - text: A sale begins. Press + until you want five pods.
+        told: [Deployment]
         until: { objects: Deployment/shop, where: { spec.replicas: 5, status.readyReplicas: 5 } }
         solution: [kubectl scale deployment shop --replicas=5]
       - text: The sale is over. Go back to three.
         afterPrevious: true
+        told: all
         until: { pods: app=shop, are: ready, count: 3 }
         solution: [kubectl scale deployment shop --replicas=3]
     say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
@@ -65,6 +71,7 @@ stops:
       - sleep 10
     let:
       pod: { pods: app=shop, take: metadata.name }
+    assumes: { intro: [3] }
     intro: The desired state says three. This time, change the actual state.
     question:
       ask: You delete one of a Deployment’s three pods. What happens?
@@ -82,6 +89,7 @@ stops:
       evidence: { text: 'The controller counted one too few, and created one.' }
     tasks:
       - text: Click a pod to delete it.
+        told: all
         until: [{ pods: app=shop, are: new }, { pods: app=shop, are: old, count: ..2 }]
         solution: [kubectl delete pod $pod]
     say: A pod is never moved or revived. It is replaced.
@@ -96,6 +104,7 @@ stops:
     let:
       hash: { pods: app=shop, take: metadata.labels.pod-template-hash }
       pod: { pods: app=shop, take: metadata.name }
+    assumes: { intro: [requests] }
     intro: Now do the controller’s job yourself. It recognizes its pods by their labels.
     question:
       ask: While the controller manager is down, you replace a lost pod by hand, with the same labels. What does it do when it is back?
@@ -115,6 +124,7 @@ stops:
         look: [Pod/default/mine]
     tasks:
       - text: Press the switch on the controller manager.
+        told: all
         until: { running: controller-manager, count: 0 }
         solution:
           - break: { kind: component-crash, target: controller-manager, stay: true }
@@ -137,6 +147,7 @@ stops:
           - kubectl run mine --image=orrery/shop:1.1 -l app=shop,pod-template-hash=$hash
       - text: Requests still go to the lost pod, because a controller keeps that list too. Switch the controller manager on.
         afterPrevious: true
+        told: [Pod]
         until: [{ objects: Pod/mine, where: { metadata.ownerReferences.0.kind: ReplicaSet } }, { reaches: Service/default/shop, from: kind-worker }]
         solution:
           - heal: all

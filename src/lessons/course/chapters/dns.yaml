@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: DNS
@@ -27,6 +27,7 @@ stops:
       - wait: { requests: answered, count: 4.. }
     let:
       address: { objects: Service/shop, take: spec.clusterIP }
+    assumes: { intro: [shop], say: [nodes, requests] }
     intro: Nobody wants addresses in their code. Every Service has a name, and CoreDNS, the cluster’s name server, knows them all.
     docker: Compose services also call each other by name.
     tasks:
@@ -50,6 +51,7 @@ stops:
       - wait: { rules: stock, namespace: depot }
       - users: { from: Pod/default/client, to: 'http://stock', perSecond: 2 }
       - wait: { requests: unanswered, count: 4.. }
+    assumes: { intro: [client, stock] }
     intro: The stock is counted by another team, in a namespace of its own, depot. Your client calls `stock`, and finds nothing.
     tasks:
       - text: Try the names in the picture, until one reaches the stock.
@@ -67,6 +69,7 @@ stops:
       - kubectl delete namespace depot
       - users: { from: Pod/default/client, to: 'http://store', perSecond: 2 }
       - wait: { requests: unanswered, count: 6.. }
+    assumes: { intro: [shop, client, store], say: [client, requests] }
     intro: The shop is getting a second name, `store`. The client already calls it, but that Service does not exist yet.
     question:
       ask: A client was started before the Service that it calls. You create the Service. What does the client need to get through?
@@ -96,6 +99,7 @@ stops:
       - users: stop
       - users: { from: Pod/default/client, to: 'http://shop', perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
+    assumes: { intro: [shop, client, requests], say: [shop, requests] }
     intro: The client calls `shop` again. CoreDNS is an ordinary Deployment, so you can scale it to zero.
     question:
       ask: CoreDNS is down. Can a pod still reach a Service by its address?
@@ -115,6 +119,7 @@ stops:
         mark: Welcome
     tasks:
       - text: Press − until CoreDNS has no pod, and watch the requests.
+        told: all
         until: [{ running: coredns, count: 0 }, { requests: unanswered, count: 4.. }]
         solution:
           - kubectl scale deployment coredns -n kube-system --replicas=0
@@ -132,10 +137,12 @@ stops:
     prepare:
       - kubectl scale deployment coredns -n kube-system --replicas=0
       - wait: { requests: unanswered, count: 4.. }
+    assumes: { intro: [shop, requests], say: [shop] }
     intro: Your customers do not know the address. The Deployment is called `coredns`, and is in the namespace `kube-system`.
     example: kubectl scale deployment NAME -n NAMESPACE --replicas=2
     tasks:
       - text: Make the name `shop` work again.
+        told: all
         until: [{ running: coredns }, { requests: answered, count: 4.. }]
         hints:
           - when: { output: not found, latest: true }

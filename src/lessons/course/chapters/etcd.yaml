@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: etcd
@@ -31,6 +31,7 @@ stops:
   - name: Three copies
     view: idea/quorum
     touch: [save]
+    assumes: { intro: [3] }
     intro: This etcd runs on three computers, its members. The one with the crown is the leader.
     tasks:
       - text: Save a new price, and watch the three copies.
@@ -40,15 +41,18 @@ stops:
 
   - name: How many have to agree?
     touch: [save, 'member/*']
+    assumes: { intro: [shop], say: [2, 3] }
     intro: Computers fail. See whether the shop can still change its prices.
     tasks:
       - text: Click one member to stop it. Try the leader, if you dare.
+        touch: ['member/*']
         until: { running: etcd, count: ..2 }
         solution:
           - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
           - sleep 5
       - text: Save another price.
         afterPrevious: true
+        touch: [save]
         until: { writes: ConfigMap/orrery-price }
         hints:
           - when: { running: etcd, count: ..1 }
@@ -66,6 +70,7 @@ stops:
       - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
       - sleep 20
       - wait: { running: etcd, count: 2 }
+    assumes: { intro: [shop, requests], say: [requests] }
     intro: One member is stopped, and customers are in the shop. Now switch off a second one.
     question:
       ask: etcd loses its majority. What happens to the running app?
@@ -84,6 +89,7 @@ stops:
       evidence: { text: 'etcd cannot save, and the customers are still served.' }
     tasks:
       - text: Press the switch of a second member of etcd.
+        told: all
         until: [{ running: etcd, count: ..1 }, { requests: ended, count: 6.. }]
         solution:
           - break: { kind: component-crash, target: etcd@kind-etcd, stay: true }
@@ -91,6 +97,7 @@ stops:
 
   - name: The power returns
     choices: { layers: 'traffic,components' }
+    assumes: { say: [2] }
     intro: No price can be changed, and no lost pod replaced. Start the members again.
     question:
       ask: etcd was without a majority for a while. What is left of the data from before?
@@ -117,6 +124,7 @@ stops:
   - name: Who talks to etcd?
     choices: { layers: 'traffic,components' }
     show: [kubectl, etcd, workers, kubelet, users]
+    assumes: { intro: [nodes] }
     intro: Now cut every connection between etcd and the workers. We then ask for a third pod.
     question:
       ask: No worker can reach etcd. Do new pods still start?

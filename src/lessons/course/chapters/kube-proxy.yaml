@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: kube-proxy
@@ -49,9 +49,11 @@ stops:
       - wait: [{ rules: shop, count: 2 }, { pods: client, are: ready }]
       - users: { from: Pod/default/client, to: Service/default/shop, perSecond: 4 }
       - wait: { requests: answered, count: 40.. }
+    assumes: { intro: [shop, nodes, placement], say: [nodes, placement] }
     intro: Callers reach your shop at one stable address, a Service. On each node, a list of rules sends them on to a pod. The shop is getting busy.
     tasks:
       - text: Press + to add a third pod, and watch the list.
+        told: all
         until: { rules: shop, count: 3.. }
         solution: [kubectl scale deployment shop --replicas=3]
     say: A Service’s pods are listed in an EndpointSlice. On every node, kube-proxy saw the new endpoint and added a rule.
@@ -62,6 +64,7 @@ stops:
     prepare:
       - kubectl scale deployment shop --replicas=3
       - sleep 10
+    assumes: { intro: [shop, kind-worker, kind-worker2, nodes, placement, requests], say: [3, requests] }
     intro: The caller runs on kind-worker, and the shop on kind-worker2. Each node has its own kube-proxy.
     question:
       ask: kube-proxy stops on the caller’s node. What happens to the requests?
@@ -90,6 +93,7 @@ stops:
     choices: { layers: 'traffic,components,rules' }
     touch: [scale-down/Deployment/default/shop, scale-up/Deployment/default/shop]
     speed: 2
+    assumes: { intro: [2, 3, nodes, requests], say: [2, nodes, placement] }
     intro: kube-proxy is still stopped. The rush is over, and two pods would do.
     question:
       ask: A node’s kube-proxy is stopped, and you remove one of three pods. What happens to requests from that node?
@@ -122,6 +126,7 @@ stops:
     prepare:
       - kubectl scale deployment shop --replicas=2
       - wait: [{ endpoints: shop, count: 2 }, { requests: unanswered, count: 3.. }]
+    assumes: { intro: [nodes, requests] }
     intro: Some customers are still sent to a pod that no longer exists.
     tasks:
       - text: Read the node’s real rules, and find the address that no pod has.
@@ -143,6 +148,7 @@ stops:
       - kubectl scale deployment shop --replicas=3
       - sleep 6
       - wait: { rules: shop, count: 3 }
+    assumes: { intro: [requests], say: [requests] }
     intro: So far, each request has opened a new connection. Browsers and gRPC clients keep theirs open.
     button: Keep one connection open
     do:

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: kubectl
@@ -19,6 +19,7 @@ stops:
     view: map
     choices: { layers: 'components' }
     show: [kubectl, workers]
+    assumes: { say: [nodes, placement, requests] }
     intro: A cluster is a few computers that run programs for you. You talk to it with kubectl, a small program on your own laptop.
     docker: kubectl is to a cluster what the `docker` command is to one computer.
     tasks:
@@ -39,6 +40,7 @@ stops:
 
   - name: Your first pod
     choices: { layers: 'components' }
+    assumes: { intro: [shop, requests] }
     intro: Programs run in pods, and a Deployment keeps them running. Ask for one with your web shop in it.
     question:
       ask: kubectl answers “deployment.apps/shop created”. What is true at that moment?
@@ -66,6 +68,7 @@ stops:
   - name: Others do the work
     choices: { layers: 'components' }
     show: [kubectl, scheduler, workers, kubelet]
+    assumes: { intro: [nodes, placement], say: [nodes] }
     intro: You could close your laptop now. Others have already found your pod. The scheduler has picked a node, and that node's agent is downloading the image.
     button: Let them finish
     until: { pods: app=shop, are: ready }
@@ -79,6 +82,7 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [shop, '9.9', requests], say: [nodes] }
     intro: We have opened the shop to customers. You want to try its next version in a separate pod, but you mistype the number.
     question:
       ask: You ask for an image version that does not exist. What does kubectl say?
@@ -118,6 +122,7 @@ stops:
       - kubectl run slow --image=busybox:1.36 -- sleep 3600
       - wait: { pods: slow, are: ready }
       - sleep 2
+    assumes: { intro: [trial, slow, requests], say: [requests] }
     intro: We have removed the trial. Another pod, slow, runs a program that does not react when it is asked to stop.
     question:
       ask: You delete a pod whose program ignores the request to stop. When is it gone?
@@ -149,6 +154,7 @@ stops:
       - kubectl config view --raw -o 'jsonpath={..certificate-authority-data}' | base64 -d > ca.crt
       - kubectl config view --raw -o 'jsonpath={..client-certificate-data}' | base64 -d > me.crt
       - kubectl config view --raw -o 'jsonpath={..client-key-data}' | base64 -d > me.key
+    assumes: { intro: [3], say: [requests] }
     intro: kubectl takes the cluster’s address and your keys from one file, the kubeconfig. We have copied the keys, so that you can do its job yourself.
     tasks:
       - text: Take the file away, and try kubectl.
@@ -159,6 +165,7 @@ stops:
       - text: Ask for three pods with curl instead.
         example: curl --cacert ca.crt --cert me.crt --key me.key -X PATCH -H Content-Type:application/merge-patch+json -d '{"spec":{"replicas":3}}' https://127.0.0.1:39011/apis/apps/v1/namespaces/default/deployments/shop/scale
         afterPrevious: true
+        told: [curl]
         until: [{ ran: curl }, { objects: Deployment/shop, where: { status.readyReplicas: 3 } }]
         solution:
           - curl --cacert ca.crt --cert me.crt --key me.key -X PATCH -H Content-Type:application/merge-patch+json -d '{"spec":{"replicas":3}}' https://127.0.0.1:39011/apis/apps/v1/namespaces/default/deployments/shop/scale

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: kubelet
@@ -41,15 +41,18 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [shop, kind-worker, nodes] }
     intro: This shop’s pods are all assigned to kind-worker. Only that node’s agent, the kubelet, can start them.
     docker: The kubelet does what you would do with `docker run` on that computer.
     tasks:
       - text: Press the switch on the kubelet.
+        told: all
         until: { running: kubelet, count: ..2 }
         solution:
           - break: { kind: kubelet-stop, target: kind-worker }
       - text: Press + to ask for another pod, and see how far it gets.
         afterPrevious: true
+        told: [shop]
         until: [{ running: kubelet, count: ..2 }, { pods: app=shop, where: { status.phase: Pending } }, { objects: Deployment/shop, where: { spec.replicas: { atLeast: 2 } } }]
         hints:
           - when: { running: kubelet, count: 3 }
@@ -58,6 +61,7 @@ stops:
           - kubectl scale deployment shop --replicas=2
       - text: The pod has a node, but no container. Switch the kubelet on.
         afterPrevious: true
+        told: all
         until: [{ running: kubelet, count: 3 }, { pods: app=shop, are: new }, { pods: app=shop, are: unready, count: 0 }]
         solution:
           - heal: all
@@ -110,6 +114,7 @@ stops:
       - wait: { rules: shop }
     let:
       pod: { pods: app=shop, take: metadata.name }
+    assumes: { intro: [requests], say: [3, requests] }
     intro: Every two seconds the kubelet asks this app whether it can take requests. That is its readiness probe.
     docker: It is like a `HEALTHCHECK`.
     question:
@@ -128,6 +133,7 @@ stops:
       evidence: { text: 'After three failed checks the requests stop, but the container runs on.' }
     tasks:
       - text: Make its checks fail, with the button in the picture.
+        told: all
         until: { pods: app=shop, are: unready }
         solution:
           - break: { kind: probe-fail, target: default/$pod }
@@ -141,6 +147,7 @@ stops:
     prepare:
       - heal: all
       - wait: [{ pods: app=shop, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
+    assumes: { intro: [shop, nodes], say: [nodes] }
     intro: The shop has recovered. Every ten seconds the kubelet also tells the API server that it is alive. That is its heartbeat.
     question:
       ask: A kubelet stops. When does its node count as lost?
@@ -173,6 +180,7 @@ stops:
       - heal: all
       - wait: { rules: shop }
       - sleep 15
+    assumes: { intro: [nodes, placement], say: [nodes, placement] }
     intro: The scheduler runs in a pod too, on the control-plane node. But who would schedule the scheduler?
     question:
       ask: You delete the scheduler’s own pod. What happens?

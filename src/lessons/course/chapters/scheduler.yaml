@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 4
 marking: strict
 title: Scheduler
@@ -62,10 +62,12 @@ stops:
       - wait: { rules: shop }
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
+    assumes: { intro: [placement], say: [shop, nodes, placement] }
     intro: A new pod is only a record, until somebody picks a computer for it. That is the job of the scheduler.
     docker: Docker has one computer, so it never has to choose.
     tasks:
       - text: Press the switch on the scheduler.
+        told: all
         until: { running: scheduler, count: 0 }
         solution:
           - break: { kind: component-crash, target: scheduler, stay: true }
@@ -96,9 +98,11 @@ stops:
       - apply: tenants.yaml
       - kubectl delete pod -l app=shop
       - wait: { pods: all, are: ready, count: 3 }
+    assumes: { intro: [shop, 2, nodes, requests], say: [nodes, placement] }
     intro: We are back to one pod, and two other apps have moved in. Each pod reserves some CPU, which is called its request. A sale is coming, and the shop needs more.
     tasks:
       - text: Drag the round handle until only one node has room for the shop, and let go.
+        told: [shop]
         until: { pods: app=shop, are: placed, where: { spec.containers.0.resources.requests.cpu: { above: 900m } } }
         hints:
           - when: { pods: app=shop, are: unplaced, where: { spec.containers.0.resources.requests.cpu: { above: 1500m } } }
@@ -111,6 +115,7 @@ stops:
   - name: A bigger pod
     touch: [request]
     speed: 2
+    assumes: { intro: [2, nodes, placement, requests], say: [nodes, placement, requests] }
     intro: The other pods reserve a lot, but they really use almost nothing. Both nodes are nearly idle.
     question:
       ask: Two idle nodes have 0.9 and 1.5 CPUs that are not reserved. What happens to a pod that requests 2?
@@ -142,6 +147,7 @@ stops:
       - kubectl set resources deployment shop --requests=cpu=400m
       - wait: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 400m } }
       - sleep 15
+    assumes: { intro: [shop, kind-worker, nodes], say: [nodes, placement] }
     intro: 'The shop is small again. Room is not the only filter: kind-worker, the fuller node, now has a keep-out sign, called a taint. A toleration lets a pod past it.'
     question:
       ask: A pod tolerates the taint of the fullest node. Where does it go?
@@ -159,6 +165,7 @@ stops:
       evidence: { text: 'Both nodes are allowed now, and the emptier one has more points.' }
     tasks:
       - text: Switch the toleration on.
+        told: [shop, tolerations]
         until:
           - { pods: app=shop, are: placed, where: { spec.tolerations: { has: { key: gpu } } } }
           - { objects: Deployment/shop, where: { spec.template.spec.tolerations: { has: { key: gpu } } } }
@@ -175,6 +182,7 @@ stops:
       - kubectl delete pod stock --ignore-not-found
       - kubectl scale deployment shop --replicas=2
       - wait: { pods: app=shop, are: ready, count: 2 }
+    assumes: { intro: [shop, nodes, placement], say: [nodes, placement] }
     intro: The shop now has a pod on each node. Before maintenance you close a node, which is called cordoning. We then add a third pod.
     question:
       ask: You cordon a node. What happens to its pods?
@@ -203,6 +211,7 @@ stops:
       - kubectl drain kind-worker --ignore-daemonsets --delete-emptydir-data --force
       - sleep 15
       - wait: { pods: app=shop, are: ready, node: kind-worker2, count: 3 }
+    assumes: { intro: [kind-worker, kind-worker2, 3, nodes, placement, requests], say: [shop, nodes, placement] }
     intro: We drained kind-worker, so all three pods now run on kind-worker2. The maintenance is over. Open the node again, and give the cluster two minutes.
     question:
       ask: One node runs all three pods, and an empty node is uncordoned. How many does it get?
@@ -237,11 +246,13 @@ stops:
       - wait: { pods: app=shop, are: unplaced }
     let:
       pod: { pods: app=shop, are: unplaced, take: metadata.name }
+    assumes: { intro: [shop, kind-worker, kind-worker2, nodes, placement], say: [nodes, placement, requests] }
     intro: We have stopped the scheduler and asked for a fourth pod. This time you decide, so that the shop survives a power cut.
     tasks:
       - text: Write `kind-worker` or `kind-worker2` into the Binding, and send it with this command.
         example: kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f binding.json
         target: false
+        told: [kind-worker]
         until: [{ pods: $pod, are: ready, node: kind-worker }, { output: Success }]
         hints:
           - when: { output: no matches for kind, latest: true }
@@ -264,6 +275,7 @@ stops:
           - kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f binding.json
       - text: Switch the scheduler on, to give it its job back.
         afterPrevious: true
+        told: all
         until: { running: scheduler }
         solution:
           - heal: all

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 marking: strict
 title: Service
@@ -66,14 +66,17 @@ stops:
       - kubectl run stray --image=orrery/shop:1.1 --labels=app=test --env='GREETING=Test, do not order!'
       - sleep 10
       - wait: { pods: stray, are: ready }
+    assumes: { intro: [shop, stray, requests] }
     intro: 'Labels are name tags on pods. This Service looks for `app=shop`: that is its selector. A colleague’s test pod, stray, has another label.'
     tasks:
       - text: Give the test pod the shop’s label, and watch the browser.
         example: kubectl label pod stray app=shop --overwrite
+        told: all
         until: { endpoints: shop, count: 4 }
         solution: [kubectl label pod stray app=shop --overwrite]
       - text: Customers now see the test page. Take the pod off the list, but keep it running.
         afterPrevious: true
+        told: all
         until: { objects: Pod/stray, where: { metadata.labels.app: { not: shop } } }
         hints:
           - when: { objects: Pod/stray, count: 0 }
@@ -91,6 +94,7 @@ stops:
       - sleep 5
     let:
       pod: { pods: app=shop, take: metadata.name }
+    assumes: { intro: [3, requests], say: [2, requests] }
     intro: Every two seconds, each pod is asked whether it can take requests. That is its readiness probe. One pod is about to say no.
     question:
       ask: One of three pods is running, but not ready. Does the Service send it requests?
@@ -119,6 +123,7 @@ stops:
     prepare:
       - heal: all
       - wait: { rules: shop, count: 3 }
+    assumes: { intro: [3, requests], say: [requests] }
     intro: All three are ready again. Now a release goes out whose home page is nonsense, while its health check still says yes.
     question:
       ask: A pod passes its probe, but serves nonsense. What does Kubernetes do?
@@ -143,9 +148,11 @@ stops:
   - name: Back to the real shop
     choices: { layers: 'traffic,rules' }
     speed: 2
+    assumes: { intro: [shop], say: [requests] }
     intro: Nobody else is going to fix this.
     tasks:
       - text: Undo the release with `kubectl rollout undo deployment shop`.
+        told: [shop]
         until: [{ reaches: 'http://shop', from: client, contains: Welcome }, { pods: app=shop, are: old, count: 0 }]
         solution: [kubectl rollout undo deployment shop]
     say: Every pod was replaced twice, and the customers never had to learn a new address.
@@ -158,15 +165,18 @@ stops:
       - wait: [{ rules: shop, count: 3 }, { pods: app=shop, are: leaving, count: 0 }]
     let:
       address: { pods: app=shop, are: ready, take: status.podIP }
+    assumes: { intro: [shop], say: [nodes, placement] }
     intro: A controller writes the addresses of the selected pods into an object, an EndpointSlice. You can write one too.
     tasks:
       - text: Break the Service with a selector that matches no pod.
         example: kubectl set selector service shop app=nothing
+        told: [shop, selector app]
         until: [{ objects: Service/shop, where: { spec.selector.app: { not: shop } } }, { endpoints: shop, count: 0 }]
         solution:
           - kubectl set selector service shop app=nothing
       - text: Put the address of a shop pod into the file, and apply it.
         afterPrevious: true
+        told: [shop, EndpointSlice]
         until: [{ objects: EndpointSlice/mine }, { reaches: 'http://shop', from: client }]
         hints:
           - text: '`kubectl get pods -o wide` lists the addresses.'
@@ -186,6 +196,7 @@ stops:
       - text: Your list will be wrong once that pod is replaced. Give the job back to the controller.
         example: kubectl set selector service shop app=shop; kubectl delete endpointslice mine
         afterPrevious: true
+        told: [shop, selector app, EndpointSlice]
         until:
           - { objects: Service/shop, where: { spec.selector.app: shop } }
           - { objects: EndpointSlice/mine, count: 0 }

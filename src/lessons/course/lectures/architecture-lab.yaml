@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 marking: strict
 title: 'Lab: who does what in a cluster'
@@ -45,19 +45,22 @@ stops:
   - name: State what you want
     view: idea/cluster
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, containerd, kube-proxy]
+    assumes: { intro: [$app, '1.1', 3, nodes, requests], say: [placement] }
     intro: Work in the terminal, where `kubectl create deployment --help` and the like explain each command. Watch which part takes each numbered step.
     tasks:
       - text: Create a Deployment named `$app` with 3 replicas of the image `orrery/shop:1.1`.
         points: 2
+        told: all
         until:
           - { objects: Deployment/$app, where: { spec.replicas: 3, status.readyReplicas: 3, spec.template.spec.containers.*.image: 'orrery/shop:1.1' } }
         solution:
           - kubectl create deployment $app --image=orrery/shop:1.1 --replicas=3
       - text: Give it a Service named `$app` of type NodePort, with port 80. The pods listen on port 8080, and outside users have to reach them. Its selector must match only those pods.
         points: 2
+        told: all
         until:
           - { objects: Service/$app, where: { spec.type: NodePort, spec.ports.0.port: 80, spec.selector.app: $app } }
-          - { reaches: Service/default/$app }
+          - { reaches: 'Service/default/$app:80' }
         solution:
           - kubectl expose deployment $app --type=NodePort --port=80 --target-port=8080
     say: You wrote two objects. Controllers, the scheduler, the kubelets and kube-proxy did the rest, each after seeing a change in the API server.
@@ -68,6 +71,7 @@ stops:
     prepare:
       - heal: all
       - sh reset.sh app.yaml
+    assumes: { say: [2, 3] }
     intro: Between the Deployment and its pods stands a ReplicaSet.
     question:
       ask: You delete the ReplicaSet of a Deployment. What is there a minute later?
@@ -83,6 +87,7 @@ stops:
           happens: { pods: app=$app, count: 0 }
     tasks:
       - text: Delete the ReplicaSet, and see what happens.
+        told: [kubectl delete replicaset]
         until: [{ ran: kubectl delete replicaset, strict: true, contains: deleted }, { pods: app=$app, are: new, count: 3 }, { pods: app=$app, are: old, count: 0 }]
         solution:
           - kubectl delete replicaset -l app=$app
@@ -95,10 +100,12 @@ stops:
     prepare:
       - heal: all
       - sh reset.sh app.yaml
+    assumes: { intro: [$app, 3, nodes, placement], say: [nodes, placement] }
     intro: The node `$node` needs a new disk. Your app has a pod on every worker.
     tasks:
       - text: Drain `$node` for maintenance. It must accept no new pods, and `$app` must have its 3 ready pods on the other nodes.
         points: 3
+        told: all
         until:
           - { objects: Node/$node, where: { spec.unschedulable: true } }
           - { pods: all, are: evictable, namespace: '*', node: $node, count: 0 }
@@ -116,6 +123,7 @@ stops:
     prepare:
       - heal: all
       - sh reset.sh app.yaml
+    assumes: { intro: [nodes], say: [nodes] }
     intro: This time nobody warns the cluster. The clock runs ten times as fast here.
     question:
       ask: A worker loses power. What does the API server list for its pod two minutes later?
@@ -143,10 +151,12 @@ stops:
       - heal: all
       - sh reset.sh app.yaml
       - break: { kind: component-crash, target: scheduler, stay: true }
+    assumes: { intro: [$job, nodes, placement], say: [nodes] }
     intro: The scheduler is down and stays down. All that it ever does is fill in one field of a pod. `kubectl explain pod.spec` lists the fields.
     tasks:
       - text: Get the pod `$job` from the file to run on `$node`, without a scheduler.
         points: 3
+        told: [$job, $node]
         until: { pods: $job, are: ready, node: $node, where: { spec.containers.0.image: 'nginx:1.27' } }
         hints:
           - text: Compare the file with a running pod in `kubectl get pods -o yaml`. Which field says where it runs?
@@ -163,10 +173,12 @@ stops:
       - sh reset.sh app.yaml
       - break: { kind: kubelet-stop, target: $node }
       - sleep 70
+    assumes: { intro: [3, nodes, placement], say: [nodes, placement] }
     intro: One of your three pods is no longer ready. You can log in to any node with `ssh` and its name, and `systemctl` manages its services.
     tasks:
       - text: Find the part that has stopped working, and repair it. All nodes and all 3 pods have to be ready.
         points: 2
+        told: [Node]
         until:
           - { objects: Node, where: { status.conditions.Ready.status: 'True' }, count: 4 }
           - { running: kubelet, node: $node }
@@ -177,6 +189,7 @@ stops:
           - ssh $node systemctl start kubelet
       - text: Give the node that was broken, and no other, the label `fault=found`. Only your first try counts.
         points: 1
+        told: [Node, kubectl label fault=found]
         until:
           - { objects: Node/$node, where: { metadata.labels.fault: found } }
           - { objects: Node, where: { metadata.labels.fault: found }, count: 1 }
@@ -195,10 +208,12 @@ stops:
       - ssh kind-control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/
       - sleep 30
       - kubectl scale deployment $app --replicas=5
+    assumes: { intro: [kind-control-plane, 5, 3, nodes] }
     intro: Last night, a colleague tidied up some files on the node `kind-control-plane`. Work out whose turn it is, and then how that part is started.
     tasks:
       - text: You have asked for 5 pods, but get only 3. Repair the cause, so that the Deployment has 5 ready replicas.
         points: 4
+        told: [Deployment]
         until:
           - { objects: Deployment/$app, where: { status.readyReplicas: 5 } }
           - { running: controller-manager }
@@ -222,6 +237,7 @@ stops:
           reply: The two that are left are not a majority.
         - text: Four
           reply: One member cannot know that the others are really down.
+    assumes: { say: [3, 5, 2] }
     say: A write needs a majority, which is three of five.
 
   - name: A customer’s request
@@ -237,4 +253,5 @@ stops:
           reply: The kubelet runs pods, and does not handle their traffic.
         - text: The API server
           reply: The control plane is not on the path of an app’s requests.
+    assumes: { intro: [nodes, requests], say: [nodes] }
     say: That is why a shop keeps serving while the control plane, or even kube-proxy, is down.

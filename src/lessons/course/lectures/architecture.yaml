@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
 description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop first restores the healthy shop, so any of them can be dropped or moved.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Telemetry overloads the API server
 tagline: After OpenAI, 2024

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: The connection table is full
 tagline: After loveholidays, 2020

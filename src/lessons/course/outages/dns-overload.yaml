@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A rush takes down DNS
 tagline: After Zalando, 2019

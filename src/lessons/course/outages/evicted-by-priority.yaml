@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Priorities evict production
 tagline: After Grafana Labs, 2019

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: Connections ignore the new pods
 tagline: After Jamf, 2023

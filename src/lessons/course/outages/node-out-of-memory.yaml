@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A node runs out of memory
 tagline: After NU.nl, 2019

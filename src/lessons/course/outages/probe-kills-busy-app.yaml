@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A liveness probe kills a busy app
 tagline: After Daniel Martins, 2017

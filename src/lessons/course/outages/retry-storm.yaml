@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A storm of retries
 tagline: After Spotify, 2013

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: The autoscaler comes too late
 tagline: After Slack, 2021

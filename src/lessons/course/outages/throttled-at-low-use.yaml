@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Throttled at half the limit
 tagline: After Buffer, 2020

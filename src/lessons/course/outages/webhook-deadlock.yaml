@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: A webhook blocks the recovery
 tagline: After Heureka, 2022

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: A silent webhook stops the controllers
 tagline: After Jetstack, 2019

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: What happens when you apply
 description: Follow one kubectl apply through every part of the cluster, from a file on your laptop to the first answered request.

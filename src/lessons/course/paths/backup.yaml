@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Back up and restore etcd
 description: You save a snapshot of etcd, change the cluster, and take it back to the snapshot.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: The control plane goes down
 description: Switch off the computer that runs the cluster. Find out what users notice, and what happens when something else breaks too.

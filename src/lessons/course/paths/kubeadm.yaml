@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A cluster from nothing
 description: You turn two bare machines into a cluster with kubeadm, and see what each step adds.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A rollout across 60 nodes
 description: In a large cluster a rolling update comes in waves. See how large they are, how far a bad version gets, and why a DaemonSet takes so much longer.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A node dies
 description: A computer that fails cannot announce it. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Why odd numbers
 description: Three members or five, but never four. Break etcd groups of each size and find out what the rule is really for.

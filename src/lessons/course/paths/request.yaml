@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Where does my request go
 description: Follow requests from a user into a node, through its rules and across the pod network, and see which components they never meet.

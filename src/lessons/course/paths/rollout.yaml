@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A rollout without a lost request
 description: A rolling update replaces pods one by one. See what users notice of it, tune it, and then roll out a bad version.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: Upgrade a cluster
 description: You upgrade from 1.35 to 1.36, first the control plane and then the kubelets, one node at a time.

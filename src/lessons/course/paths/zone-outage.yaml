@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 3
 title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A rolling update to an image that does not exist
 cluster: { version: '1.36' }

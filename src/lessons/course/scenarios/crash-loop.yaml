@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A container that keeps failing
 cluster: { version: '1.36' }

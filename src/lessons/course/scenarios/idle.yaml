@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A cluster at rest
 cluster: { version: '1.36' }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A pod that needs time to be ready
 cluster: { version: '1.36' }

@@ -1,4 +1,4 @@
-lesson: 1
+lesson: 2
 revision: 2
 title: A Deployment while the scheduler is down
 cluster: { version: '1.36' }

@@ -80,12 +80,16 @@ const COUNTED: Fields = {
   strict: {
     type: 'boolean',
     description:
-      '"output" ignores a dry run unless it asks for one. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs.',
+      '"output" ignores a dry run unless it asks for one. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs. Strict marking sets it for conditions on a Deployment’s template, unless it is false.',
   },
-  legacy: {
+  literal: {
     type: 'boolean',
     description:
-      'Orrery sets it in a lesson without "rules" whose own commands meet "ran" only by the text of their line.',
+      '"ran" goes by the text of the typed line, whatever the shell has run. In "where", two spellings of one image differ.',
+  },
+  fromFirstLook: {
+    type: 'boolean',
+    description: '"writes" counts from the first time that it is checked, and not from the start of the stop.',
   },
   logs: text('Lines in the logs of these pods.'),
   file: text('A file on the laptop, on a "node", or "in" the containers of some pods.'),

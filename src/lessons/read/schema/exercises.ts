@@ -5,7 +5,20 @@ import { FIGURES } from '../../format/lesson.ts';
 import { MISCONCEPTIONS } from '../../format/misconceptions.ts';
 import { CLUSTER, steps } from './actions.ts';
 import { conditions, counted, OUTCOME } from './conditions.ts';
-import { choice, fields, list, number, oneOf, type Schema, sentence, text, whole } from './forms.ts';
+import {
+  bound,
+  choice,
+  either,
+  FILE_NAME,
+  fields,
+  list,
+  number,
+  oneOf,
+  type Schema,
+  sentence,
+  text,
+  whole,
+} from './forms.ts';
 import { VIEW } from './picture.ts';
 
 export const AIDS = {
@@ -133,6 +146,14 @@ export const GOAL = fields(
   {
     text: sentence('The goal in a few words.', 100),
     until: conditions("What has to hold. Without it, the users' requests have to be answered."),
+    countsScripts: {
+      type: 'boolean',
+      description: 'Without "until", the requests that scripts in pods send have to be answered too.',
+    },
+    told: choice(
+      'With `all`, the text states everything that the conditions ask for, so a link for an exam includes them.',
+      ['all'],
+    ),
     seconds: whole(
       'For how long that has to last in a copy of the cluster, so that a crashing pod does not pass; 10, if it is left out.',
       1,
@@ -187,10 +208,24 @@ export const TASK = fields(
   {
     text: sentence('What to do.', 1_000),
     until: conditions('The task is done once this holds, however the reader got there.'),
+    told: either(
+      'What the reader has been told. Only that is repeated by "What is missing?" and outlined on the map. With `all`, the text states everything that the conditions ask for, so a link for an exam includes them.',
+      choice('Everything in the conditions.', ['all']),
+      list('Names, kinds, fields, values and commands.', bound('One of them, as the conditions write it.')),
+    ),
     ...AIDS,
     ...MARKED,
     afterPrevious: { type: 'boolean', description: 'It counts only once the task before it is done.' },
     target: { type: 'boolean', description: 'With false, the map does not outline what the solution adds.' },
+    touch: either(
+      'In a stop with "touch": false if this task is done in the terminal, or the ids of the controls that Learn points at.',
+      { type: 'boolean' },
+      list('Ids, which may end in *.', { type: 'string' }),
+    ),
+    files: list(
+      'Those of the lesson’s "files" that its hints need. The reader gets them and those that the solution uses, except in homework.',
+      FILE_NAME,
+    ),
     showsAnswer: { type: 'boolean', description: 'Learn answers the stop’s question right after this task.' },
     hints: list(
       'A hint with "when" describes a mistake, and the first that fits appears by itself. The others are shown one by one on request, followed by the solution.',

@@ -86,6 +86,8 @@ export const scalars = (description: string): Schema =>
 export const TEXT_OR_NUMBER: readonly Schema[] = [{ type: 'string' }, { type: 'number' }];
 export const bound = (description: string): Schema => either(description, ...TEXT_OR_NUMBER);
 
+export const FILE_NAME: Schema = { type: 'string', pattern: '^\\w[\\w.-]*$', examples: ['web.yaml'] };
+
 /** The JSON type of a value that was read. */
 export const typeOf = (value: unknown): string =>
   Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;

@@ -8,6 +8,7 @@ import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, MARKING, TASK } fr
 import {
   choice,
   either,
+  FILE_NAME,
   fields,
   list,
   map,
@@ -21,7 +22,10 @@ import {
 import { OUTAGE } from './outage.ts';
 import { LAYERS, PART, PARTS, VIEW } from './picture.ts';
 
-const FILE_NAME: Schema = { type: 'string', pattern: '^\\w[\\w.-]*$', examples: ['web.yaml'] };
+const ASSUMPTION = either(
+  'The name of an object or a node, the tag of an image, a number of pods, `nodes` (which are up), `placement` (which are cordoned) or `requests` (how the users fare).',
+  ...TEXT_OR_NUMBER,
+);
 
 const STOP = fields(
   'A stop.',
@@ -81,6 +85,13 @@ const STOP = fields(
     stepwise: { type: 'boolean', description: 'In Present mode, each step of the story waits for a press.' },
     say: sentence('The text that is shown at the end of the stop.'),
     sayIf: conditions('Unless this holds at the end, Learn marks the conclusion as what was planned.'),
+    assumes: fields(
+      'What the sentences take for granted, by name, image tag or number of pods, or with `nodes`, `placement` and `requests`. Learn says so if the reader’s cluster differs in that from the lesson’s own run.',
+      {
+        intro: list('For the intro, the question and the tasks.', ASSUMPTION),
+        say: list('For the conclusion and the right answer.', ASSUMPTION),
+      },
+    ),
     show: list(
       'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies.',
       PART,
@@ -124,6 +135,7 @@ const STOP = fields(
       FILE_NAME,
       list('Several files.', FILE_NAME, 1, 6),
     ),
+    files: list('Those of the lesson’s "files" that the reader gets besides, also in homework.', FILE_NAME),
   },
   'name',
 );
@@ -132,7 +144,12 @@ const STOP = fields(
 export const LESSON_SCHEMA: Schema = fields(
   'A lesson for Orrery.',
   {
-    lesson: { type: 'integer', description: 'The version of the format.', enum: [1] },
+    lesson: {
+      type: 'integer',
+      description:
+        'The version of the format, which is 2. Orrery still reads format 1, where some fields are guessed from the sentences.',
+      enum: [2, 1],
+    },
     rules: {
       type: 'integer',
       description:

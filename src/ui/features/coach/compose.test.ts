@@ -7,7 +7,7 @@ it('tells a Compose file from a manifest, a lesson and a chart’s values', () =
   expect(isComposeText(COMPOSE)).toBe(true);
   expect(isComposeText('version: "3"\r\nservices:\r\n  web:\r\n    build: .\r\n')).toBe(true);
   expect(isComposeText(`kind: Stack\n${COMPOSE}`)).toBe(false);
-  expect(isComposeText(`lesson: 1\n${COMPOSE}`)).toBe(false);
+  expect(isComposeText(`lesson: 2\n${COMPOSE}`)).toBe(false);
   expect(isComposeText('services:\n  - port: 80\n')).toBe(false);
 });
 

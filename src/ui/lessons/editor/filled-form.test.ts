@@ -46,6 +46,6 @@ it.each([
 
 it('a student is not shown a question twice', () => {
   const stops = [FORMS.choice, FORMS.written, FORMS.own, FORMS.scale].map(({ fields, stopOf }) => stopOf(fields));
-  const headings = stops.map((_, i) => numberedHeadingAt({ lesson: 1, title: 'Quiz', stops }, i));
+  const headings = stops.map((_, i) => numberedHeadingAt({ lesson: 2, title: 'Quiz', stops }, i));
   expect(headings).toEqual(['Question 1', 'Question 2', 'Task 3', undefined]);
 });

@@ -69,14 +69,14 @@ function headingOf(text = ''): string {
   return first.length > HEADING_LENGTH ? `${first.slice(0, HEADING_LENGTH).replace(/\s+\S*$/, '')}…` : first;
 }
 
-type TaskOfForm = Pick<Stop, 'name' | 'prepare' | 'view'> & Pick<Task, 'text' | 'until' | 'solution'>;
+type TaskOfForm = Pick<Stop, 'name' | 'prepare' | 'view'> & Pick<Task, 'text' | 'told' | 'until' | 'solution'>;
 
 /** A stop with one task. Its conditions look only at the cluster, so that any way to the result counts. */
 const taskForm = (fields: Values, taskOf: (values: Required<Values>) => TaskOfForm): StopForm => ({
   fields: { ...fields, points: '2' },
   stopOf(values) {
-    const { name, prepare = [], view, text, until, solution } = taskOf(values as Required<Values>);
-    const tasks = [{ text, points: Number(values.points), until, solution }];
+    const { name, prepare = [], view, text, until, solution, ...rest } = taskOf(values as Required<Values>);
+    const tasks: Task[] = [{ text, told: 'all', ...rest, points: Number(values.points), until, solution }];
     return { name, ...(view ? { view } : TASK_PICTURE), prepare: [...HEALTHY, ...prepare], tasks };
   },
 });
@@ -123,6 +123,7 @@ export const FORMS = {
     ({ text, solution, check, prints }) => ({
       name: headingOf(text),
       text,
+      told: undefined,
       until: { succeeds: check, contains: prints },
       solution: [solution],
     }),
@@ -219,6 +220,7 @@ export const FORMS = {
       { wait: { objects: `Node/${node}`, where: { 'status.conditions.Ready.status': 'Unknown' } } },
     ],
     text: form.kubeletText(node),
+    told: [node],
     until: [
       { objects: `Node/${node}`, where: { 'status.conditions.Ready.status': 'True' } },
       { running: 'kubelet', node },

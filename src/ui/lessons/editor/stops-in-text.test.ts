@@ -19,7 +19,7 @@ function arranged(text: string, wanted: readonly (number | string)[]): string {
 it.each(['', '  ', '    '])('a stop moves with its comment, and what follows the list stays (indent %j)', (indent) => {
   const list =
     "- name: 'One: 1'\n  do:\n  - ls\n# About two\n- { name: Two, say: Hello }\n- say: Last\n  name: Three\n";
-  const text = `lesson: 1\nstops:\n${list.replace(/^(?=.)/gm, indent)}title: After\n`;
+  const text = `lesson: 2\nstops:\n${list.replace(/^(?=.)/gm, indent)}title: After\n`;
   expect(stopsIn(text).map(({ name }) => name)).toEqual(['One: 1', 'Two', 'Three']);
   const moved = arranged(text, [1, '- name: New\n', 0]);
   expect(moved).toMatch(/^stops:\n *# About two\n/m);

@@ -1,18 +1,16 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { Check } from '../../../lessons/format/calls.ts';
 import { isWithheld } from '../../../lessons/format/homework.ts';
 import type { Task } from '../../../lessons/format/lesson.ts';
-import { homeworkOf } from '../../../lessons/homework/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { missingLinesOf, type Secret } from '../../../lessons/homework/missing-lines.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from '../homework/text.ts';
-import { lessonStore } from '../player/store.ts';
+import { lessonStore, stopOf } from '../player/store.ts';
 import { taskQuestionOf } from '../player/task-steps.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import styles from './hand-in.module.css';
-import { toldIn } from './told.ts';
 
 const LOOK_EVERY_MS = 1_500;
 
@@ -24,25 +22,21 @@ interface OpenTask {
 /** Tells a student why a task is not ticked off. A link or a package may have conditions that are answers, which it keeps back. */
 export function WhatIsMissing(props: OpenTask) {
   const [isShown, setIsShown] = useState(false);
-  const lesson = useLesson((state) => state.lesson);
-  const stop = useLesson((state) => state.index);
-  const safe = useMemo(() => lesson && homeworkOf(lesson).lesson, [lesson]);
+  const isPredicted = useLesson((state) => stopOf(state)?.question !== undefined);
   if (isWithheld(props.task.until)) return null;
-  const { question, tasks } = safe?.stops[stop] ?? {};
-  const secret = question ? 'outcome' : isWithheld(tasks?.[props.index]?.until) ? 'place' : undefined;
+  const place = props.task.told === 'all' ? undefined : 'place';
   return (
     <div className={styles.lacking}>
       <button type="button" aria-expanded={isShown} onClick={() => setIsShown(!isShown)}>
         {TEXT.work.whatIsMissing}
       </button>
-      <div aria-live="polite">{isShown && <Unmet {...props} secret={secret} />}</div>
+      <div aria-live="polite">{isShown && <Unmet {...props} secret={isPredicted ? 'outcome' : place} />}</div>
     </div>
   );
 }
 
 function Unmet({ task, index, secret }: OpenTask & { readonly secret?: Secret }) {
   const session = useSession();
-  const told = useLesson(toldIn);
   const [checks, setChecks] = useState<readonly Check[]>();
   useEffect(() => {
     let isOver = false;
@@ -60,7 +54,7 @@ function Unmet({ task, index, secret }: OpenTask & { readonly secret?: Secret })
     };
   }, [session, index]);
   if (checks === undefined) return <p>…</p>;
-  const lines = missingLinesOf(checks, told, secret);
+  const lines = missingLinesOf(checks, task.told, secret);
   if (lines.length === 0 && task.afterPrevious) return <p>{HOMEWORK.feedback.tooEarly}</p>;
   return lines.map((line) => <p key={line}>{line}</p>);
 }

@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'react';
 import { isWithheld, itemsOf } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { studentFilesOf } from '../../../lessons/format/named-files.ts';
 import { fileNameOf } from '../../../lessons/homework/file-name.ts';
 import { placeholdersOf, possibleOf } from '../../../lessons/homework/gradebook.ts';
-import { giveawaysOf, homeworkOf, studentFilesOf, tasksSharedWith } from '../../../lessons/homework/homework.ts';
+import { giveawaysOf, homeworkOf, tasksSharedWith } from '../../../lessons/homework/homework.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { filled } from '../../../model/steps/steps.ts';
 import { toPayload } from '../../../runs/file/payload.ts';

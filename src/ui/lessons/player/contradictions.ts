@@ -1,40 +1,23 @@
-/** Which differences from a lesson's script matter to its sentences, and what is said about them. */
+/** Which differences from a lesson's script matter to a stop, and what is said about them. */
 import type { Difference } from '../../../lessons/format/comparison.ts';
-import type { Stop } from '../../../lessons/format/lesson.ts';
-import { ENGLISH_WORDS_FOR, TEXT } from './off-script-text.ts';
+import type { Passage, Stop } from '../../../lessons/format/lesson.ts';
+import { isAbout } from '../../../lessons/format/references.ts';
+import { TEXT } from './off-script-text.ts';
 
-export type Passage = 'opening' | 'ending';
-
-function textOf({ intro, say, question, tasks = [], cook }: Stop, passage: Passage): string {
-  const right = question?.answers.find((answer) => answer.right);
+function assumptionsOf({ assumes, tasks = [] }: Stop, passage: Passage): string[] {
   // A task that waits for exactly so many pods cannot be finished with another number.
   const awaited = tasks
     .flatMap(({ until }) => until)
-    .map(({ pods, count }) => (pods && typeof count === 'number' ? count : ''));
-  const sentences =
-    passage === 'opening'
-      ? [intro, question?.ask, cook?.taunt, ...tasks.map(({ text }) => text), ...awaited]
-      : [say, right?.text, right?.reply, question?.evidence?.text];
-  return sentences.join(' ');
+    .flatMap(({ pods, count }) => (pods && typeof count === 'number' ? count : []));
+  return [...(assumes?.[passage] ?? []), ...(passage === 'intro' ? awaited : [])].map(String);
 }
 
-/** Whether a text has one of the words. Those that end in `*` are stems. */
-export function mentions(text: string, words: readonly string[]): boolean {
-  const forms = words
-    .filter(Boolean)
-    .map((word) => word.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replaceAll('*', '\\p{L}*'));
-  return new RegExp(`(?<![\\p{L}\\d]|\\d\\.)(${forms.join('|') || '(?!)'})(?![\\p{L}\\d]|\\.\\d)`, 'iu').test(text);
-}
-
-const wordsFor = (topic: keyof typeof ENGLISH_WORDS_FOR, place = 0): string[] =>
-  [ENGLISH_WORDS_FOR[topic], TEXT.wordsFor[topic]].flatMap((lists) => lists.split('; ')[place]?.split(', ') ?? []);
-
-/** Whether the stop's picture, conditions, commands or sentences name the object. */
-export const isAbout = (stop: Stop, name: string): boolean =>
-  mentions(JSON.stringify({ ...stop, prepare: undefined, prepareReason: undefined }), [name]);
-
-function matters({ what, name, value, expected, isChoice }: Difference, text: string, stop: Stop): boolean {
-  const isNeeded = isChoice || stop.goal ? mentions(text, [name]) : isAbout(stop, name);
+function matters(
+  { what, name, value, expected, isChoice }: Difference,
+  assumed: readonly string[],
+  stop: Stop,
+): boolean {
+  const isNeeded = isChoice || stop.goal ? assumed.includes(name) : isAbout(stop, name);
   switch (what) {
     case 'exists':
       return isNeeded;
@@ -43,16 +26,16 @@ function matters({ what, name, value, expected, isChoice }: Difference, text: st
     case 'endpoints':
       if (value === 0 && isNeeded) return true;
       if (expected === 0) return what !== 'wanted' && isNeeded;
-      return mentions(text, [String(expected), ...wordsFor('counts', Number(expected) - 1)]);
+      return assumed.includes(String(expected));
     case 'image':
-      return mentions(text, String(expected).split(':').slice(-1));
+      return assumed.includes(String(expected).replace(/.*:/, ''));
     case 'nodesOff':
     case 'cordoned':
-      return mentions(text, [...wordsFor(what === 'cordoned' ? 'placement' : 'nodes'), ...name.split(', ')]);
+      return [what === 'cordoned' ? 'placement' : 'nodes', ...name.split(', ')].some((one) => assumed.includes(one));
     case 'served':
-      return expected === 'all' || mentions(text, wordsFor('requests'));
+      return expected === 'all' || assumed.includes('requests');
     case 'failed':
-      return stop.goal === undefined && mentions(text, wordsFor('requests'));
+      return stop.goal === undefined && assumed.includes('requests');
     case 'running':
     case 'condition':
       return true;
@@ -74,11 +57,11 @@ const ORDER: readonly Difference['what'][] = [
   'condition',
 ];
 
-/** The differences that a passage of the stop speaks of, or takes for granted. */
+/** The differences that a passage of the stop takes for granted. */
 export function contradictionsOf(differences: readonly Difference[], stop: Stop, passage: Passage): Difference[] {
-  const text = textOf(stop, passage);
+  const assumed = assumptionsOf(stop, passage);
   return differences
-    .filter((one) => matters(one, text, stop))
+    .filter((one) => matters(one, assumed, stop))
     .sort((a, b) => ORDER.indexOf(a.what) - ORDER.indexOf(b.what));
 }
 

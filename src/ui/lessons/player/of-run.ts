@@ -11,7 +11,7 @@ const NAME_LENGTH = 80;
 const SENTENCE_LENGTH = 380;
 
 /** Fields that people write on one line, if it is not too long. */
-const IN_ONE_LINE = /^(cluster|show|look|choices|until|happens|when|wait|users|break|touch|evidence)$/;
+const IN_ONE_LINE = /^(cluster|show|look|choices|until|happens|when|wait|users|break|touch|told|assumes|evidence)$/;
 const LINE_LENGTH = 110;
 
 export function compactYaml(value: unknown): string {
@@ -33,7 +33,7 @@ export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
   return (
     commentOn(leftOut) +
     yamlOf({
-      lesson: 1,
+      lesson: 2,
       rules: MARKING_RULES,
       marking: 'strict',
       title: TEXT.made.title,
@@ -54,7 +54,7 @@ export function leadInOf(lesson: Lesson, { index, phase, visits }: LessonPlace, 
   const endsAfterSeconds = Math.round(at - (visits[index]?.stopRun?.since ?? at)) / 1000;
   const shown = { before: opening, playing: { ...opening, do: slide.do, endsAfterSeconds }, reached: slide }[phase];
   const { title, vary, files } = lesson;
-  return { lesson: 1, title, vary, files, stops: [...stops.slice(firstNeededFor(lesson, index), index), shown] };
+  return { lesson: 2, title, vary, files, stops: [...stops.slice(firstNeededFor(lesson, index), index), shown] };
 }
 
 /** A detour becomes a lesson of its own, because what it has done to the cluster would make later slides false. */

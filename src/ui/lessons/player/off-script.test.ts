@@ -29,7 +29,7 @@ const prepare: Stop['prepare'] = [
   'sleep 3',
 ];
 const lessonOf = (first: Partial<Stop>, second: Partial<Stop> = {}): Lesson => ({
-  lesson: 1,
+  lesson: 2,
   title: 'Web',
   cluster: { workers: 2 },
   stops: [
@@ -39,8 +39,10 @@ const lessonOf = (first: Partial<Stop>, second: Partial<Stop> = {}): Lesson => (
 });
 const scale = (count: number): string => `kubectl scale deployment web --replicas=${count}`;
 
-it('leaves a sentence alone that an act does not touch, and marks a later one that it does', async () => {
-  await reader.open(lessonOf({ say: 'Pods have names.' }, { intro: 'There are three pods.' }));
+it('leaves a stop alone that assumes nothing of what an act has changed, and marks a later one that does', async () => {
+  await reader.open(
+    lessonOf({ say: 'All three pods have names.' }, { intro: 'There are three pods.', assumes: { intro: [3] } }),
+  );
   await reader.type(scale(7));
   expect((await reader.finish()).ending).toEqual([]);
   const { opening, isInherited } = await reader.goOn();
@@ -55,7 +57,7 @@ it('says why a task that waits for a number of pods stays open', async () => {
 });
 
 it('remembers an outage that is over, until the step is started again', async () => {
-  await reader.open(lessonOf({ say: 'The site stayed open.' }));
+  await reader.open(lessonOf({ say: 'The site stayed open.', assumes: { say: ['requests'] } }));
   await reader.type(scale(0));
   await reader.type(scale(3), 20);
   expect(await reader.finish()).toMatchObject({ ending: [{ what: 'failed' }], isInherited: false });

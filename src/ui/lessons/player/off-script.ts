@@ -63,9 +63,9 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
   if (!isSame(liveNames, visit.liveNames ?? visit.names)) noteInVisit(session, { liveNames });
   const result = {
     place: placeOf(state),
-    opening: contradictionsOf(opening, stop, 'opening'),
-    ending: contradictionsOf(ending, stop, 'ending'),
-    isInherited: (['opening', 'ending'] as const).some((part) => contradictionsOf(inherited, stop, part).length > 0),
+    opening: contradictionsOf(opening, stop, 'intro'),
+    ending: contradictionsOf(ending, stop, 'say'),
+    isInherited: (['intro', 'say'] as const).some((part) => contradictionsOf(inherited, stop, part).length > 0),
   };
   if (!isSame(result, offScriptStore(session).getState())) offScriptStore(session).setState(result, true);
   return result;
@@ -100,7 +100,8 @@ export function useComparing(): void {
 export function useOffScript(): OffScript {
   const place = useLesson(placeOf);
   const known = useStore(offScriptStore(useSession()));
-  return place === undefined ? ON_SCRIPT : known.place === place ? known : PENDING;
+  if (place === undefined) return ON_SCRIPT;
+  return known.place === place ? known : PENDING;
 }
 
 /** Whether the stop is over, but its conclusion cannot be shown yet. Only a page that compares may ask. */

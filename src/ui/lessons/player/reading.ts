@@ -1,4 +1,4 @@
-import { type Read, readGivenLesson } from '../../../lessons/read/read.ts';
+import { type Read, readLesson } from '../../../lessons/read/read.ts';
 
 export { lineIn } from '../../../lessons/read/read.ts';
 
@@ -10,7 +10,7 @@ const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model
 
 /** Reads a lesson's text; it may apply the gallery's examples by the names of their files. */
 export const read = (text: string): Read =>
-  readGivenLesson(
+  readLesson(
     text,
     Object.fromEntries(Object.entries(EXAMPLES).map(([path, file]) => [path.replace(/.*\//, ''), file])),
   );

@@ -168,7 +168,7 @@ it('a jump among independent stops plays only its target, forward and back', asy
     do: ['kubectl get configmaps -o name'],
   }));
   const listed = () => JSON.stringify(state().visits[state().index]?.stopRun?.printed).match(/(?<=stop-)\w/g);
-  await openLesson(session, { lesson: 1, title: 'Jumps', independentStops: true, stops });
+  await openLesson(session, { lesson: 2, title: 'Jumps', independentStops: true, stops });
   await goTo(session, 3, 'reached');
   expect(listed()).toEqual(['a', 'd']);
   await previous(session);

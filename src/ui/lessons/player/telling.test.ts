@@ -29,7 +29,7 @@ function presented(from = -1) {
     view: createImmerStore({ presenting: true }),
   } as unknown as Session;
   const stops = [{ name: 'A node dies', stepwise: true }];
-  lessonStore(session).setState({ lesson: { lesson: 1, title: 'Lecture', stops }, index: 0, phase: 'playing' });
+  lessonStore(session).setState({ lesson: { lesson: 2, title: 'Lecture', stops }, index: 0, phase: 'playing' });
   const know = (count: number): void =>
     session.story.setState({ story: { since: 0, beats: BEATS.slice(0, count) } as unknown as KnownStory });
   return { session, told, know, telling: new Telling(session, STOP_RUN, ['kubelet']) };

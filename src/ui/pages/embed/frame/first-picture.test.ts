@@ -23,7 +23,7 @@ it.each([
 });
 
 it.each([
-  ['lesson: 1\ntopic: cluster\nstops:\n  - { name: a, show: [workers] }', 3],
+  ['lesson: 2\ntopic: cluster\nstops:\n  - { name: a, show: [workers] }', 3],
   ["cluster: { nodeResources: { cpu: '4' }, workers: 2 }\nstops: []", 2],
   ['cluster:\r\n  seed: 1\r\n  workers: 1\r\nstops:\r\n  - until: { are: ready }', 1],
   ['{"lesson":1,"cluster":{"workers":5}}', 5],

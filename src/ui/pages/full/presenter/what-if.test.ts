@@ -31,7 +31,7 @@ vi.mock('../../../../client/engine-connection.ts', () => ({
 }));
 
 const LESSON: Lesson = {
-  lesson: 1,
+  lesson: 2,
   title: 'Slides',
   cluster: { workers: 1 },
   stops: [

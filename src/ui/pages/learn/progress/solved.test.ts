@@ -5,7 +5,7 @@ import { note, progress } from './progress.ts';
 import { noteProgress, unsolvedIn } from './solved.ts';
 
 const tasks = [{ text: 'Do it.', until: [], solution: [] }];
-const lesson: Lesson = { lesson: 1, title: 'Three', stops: ['a', 'b', 'c'].map((name) => ({ name, tasks })) };
+const lesson: Lesson = { lesson: 2, title: 'Three', stops: ['a', 'b', 'c'].map((name) => ({ name, tasks })) };
 
 /** Comes to the end of as many stops as are given, and says which are left. */
 function play(...steps: readonly ('solved' | 'skipped')[]): number[] {

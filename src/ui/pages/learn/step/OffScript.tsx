@@ -26,8 +26,11 @@ export function Introduction({ text, onAfresh }: WayBack & { readonly text: stri
   const isDamaged = useStore(latestStore(useSession()), ({ damage }) => damage !== undefined);
   const isOver = useLesson(({ phase }) => phase === 'reached');
   const isLeft = useLesson(({ preparing }) => preparing !== undefined);
+  const stop = useLesson(stopOf);
   if (opening.length === 0 || isLeft) return <Paragraphs text={text} />;
-  const isUntrue = text && contradictionsOf(opening, { name: '', intro: text }, 'opening').length > 0;
+  // What only the conditions of its tasks need does not make the introduction untrue.
+  const declared = { name: '', assumes: { intro: stop?.assumes?.intro } };
+  const isUntrue = text && contradictionsOf(opening, declared, 'intro').length > 0;
   return (
     <>
       {isUntrue ? (

@@ -29,18 +29,13 @@ export function Pointers({ scene }: { readonly scene: Scene }): ReactNode {
     return () => removeEventListener('click', note, true);
   }, [task]);
   if (!stop || !task || task.text === triedIn || !isForPicture(stop, task)) return null;
-  const names = typeof stop.touch === 'object' ? stop.touch : [];
-  const isForOther = (label: string): boolean =>
-    !task.text.includes(label) && stop.tasks?.some(({ text }) => text.includes(label)) === true;
+  const names = [task.touch, stop.touch].find((ids) => typeof ids === 'object') ?? [];
   // Where a step has a switch, that is for the tasks that break or heal, and the other controls are for the rest.
   const isSwitch = (id: string): boolean => id.startsWith('switch/');
   const needsSwitch =
     names.some(isSwitch) &&
     task.solution.some((step) => typeof step === 'object' && ('break' in step || 'heal' in step));
-  const controls = scene.boxes.filter(
-    ({ id, label, action }) =>
-      action && isNamed(names, id) && isSwitch(id) === needsSwitch && !(label && isForOther(label)),
-  );
+  const controls = scene.boxes.filter(({ id, action }) => action && isNamed(names, id) && isSwitch(id) === needsSwitch);
   if (controls.length > MOST_RINGS) return null;
   return ringsAround(controls).map(({ id, x, y, width, height }) => (
     <i key={id} className={styles.pointer} data-ringed={id} style={{ left: x, top: y, width, height }} />

@@ -1,12 +1,13 @@
 /** Keeps a lesson without `rules` playable whose own commands met `ran` only under the old rules, as a dry run did. */
 
+import { withExercises } from '../../../lessons/format/exercises.ts';
 import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import { ownStepsOf } from '../../../lessons/format/named-files.ts';
 import { isRunOf, partsOf } from '../../../model/steps/command-words.ts';
 import type { Condition } from '../../../model/steps/conditions.ts';
 import type { Step } from '../../../model/steps/steps.ts';
+import { countsAsTyped, PRINTS_ITS_WORDS, pipelinesOf, unquoted } from '../../../model/steps/typed-line.ts';
 import { conditionsIn, withConditions } from './conditions.ts';
-import { countsAsTyped, PRINTS_ITS_WORDS, pipelinesOf, unquoted } from './typed-line.ts';
 
 export function withOwnCommandsCounted(lesson: Lesson): Lesson {
   return lesson.rules === undefined ? { ...lesson, stops: lesson.stops.map(stopCounting) } : lesson;
@@ -15,18 +16,17 @@ export function withOwnCommandsCounted(lesson: Lesson): Lesson {
 /** For a stop or a figure that types these steps itself. */
 export function withStepsCounted<Part>(part: Part, steps: readonly Step[]): Part {
   if (!conditionsIn(part).some((one) => needsOldRules(one, steps))) return part;
-  return withConditions(part, (one) => (needsOldRules(one, steps) ? { ...one, legacy: true } : one));
+  return withConditions(part, (one) => (needsOldRules(one, steps) ? { ...one, literal: true } : one));
 }
 
 function stopCounting(stop: Stop): Stop {
-  const { tasks, goal, exam } = stop;
-  const solved = <One extends { readonly solution: readonly Step[] }>(one: One): One =>
-    withConditions(one, (condition) => forSolution(condition, one.solution));
+  const solved = withExercises(stop, (one) => withConditions(one, (condition) => forSolution(condition, one.solution)));
+  const { tasks, goal, exam } = solved;
   return {
     ...withStepsCounted(stop, ownStepsOf(stop)),
-    ...(tasks && { tasks: tasks.map(solved) }),
-    ...(goal && { goal: solved(goal) }),
-    ...(exam && { exam: { ...exam, tasks: exam.tasks.map(solved) } }),
+    ...(tasks && { tasks }),
+    ...(goal && { goal }),
+    ...(exam && { exam }),
   };
 }
 
@@ -35,7 +35,7 @@ function forSolution(condition: Condition, solution: readonly Step[]): Condition
   if (!needsOldRules(condition, solution)) return condition;
   const variants = ['--dry-run', '--help'].map((flag) => ({ ...condition, ran: `${condition.ran} ${flag}` }));
   const variant = variants.find(({ ran }) => linesIn(solution).some((line) => wouldRun(line, ran)));
-  return variant && condition.count === undefined ? { any: [condition, variant] } : { ...condition, legacy: true };
+  return variant && condition.count === undefined ? { any: [condition, variant] } : { ...condition, literal: true };
 }
 
 const linesIn = (steps: readonly Step[]): string[] => steps.filter((step) => typeof step === 'string');

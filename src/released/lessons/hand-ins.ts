@@ -8,15 +8,23 @@
  * 3. c8ab79a5 decides from the text of a typed line what it has run, and whether it has changed something.
  */
 
-import type { HandIn } from '../../../lessons/format/homework.ts';
-import { type Lesson, MARKING_RULES, type Marked, type Stop } from '../../../lessons/format/lesson.ts';
-import { ownStepsOf, textsIn } from '../../../lessons/format/named-files.ts';
-import { studentFilesOf } from '../../../lessons/homework/homework.ts';
-import type { Condition } from '../../../model/steps/conditions.ts';
-import { conditionsIn, withConditions } from './conditions.ts';
+import { withExercises } from '../../lessons/format/exercises.ts';
+import type { HandIn } from '../../lessons/format/homework.ts';
+import { type Lesson, MARKING_RULES, type Marked, type Stop } from '../../lessons/format/lesson.ts';
+import { ownStepsOf, studentFilesOf } from '../../lessons/format/named-files.ts';
+import type { Condition } from '../../model/steps/conditions.ts';
+import { conditionsIn, withConditions } from './guesses/conditions.ts';
+import { sentencesForWorkIn } from './guesses/files.ts';
 
 /** By the number of their rules. */
 export const RELEASES: Readonly<Record<number, string>> = { 1: 'dbdfc09f', 2: '17140cd0', 3: 'c8ab79a5' };
+
+/** Until c8ab79a5, pods and components started more readily. A lesson that leaves out an add-on is a later one. */
+export function withFormerStarts(lesson: Lesson): Lesson {
+  const { rules, cluster } = lesson;
+  if ((rules ?? cluster?.networkPlugin ?? cluster?.kubeProxy) !== undefined) return lesson;
+  return { ...lesson, cluster: { ...cluster, lenient: cluster?.lenient ?? true } };
+}
 
 /** The rules that a hand-in may have been made under, the likeliest first. */
 export function possibleRulesOf(work: HandIn, lesson: Lesson): [number, ...number[]] {
@@ -47,36 +55,29 @@ function needsThirdRelease({ cluster = {}, stops }: Lesson): boolean {
   );
 }
 
+/** The lesson whose marks under today's rules are those that the earlier `rules` gave. */
 export function underRules(lesson: Lesson, rules: number): Lesson {
   if (rules >= MARKING_RULES) return lesson;
-  const stops = withConditions(lesson.stops.map(withGuessedChanges), (condition) =>
-    conditionUnder(condition, rules),
-  ).map((stop) =>
-    rules < 3 && stop.goal && !stop.goal.until ? { ...stop, goal: { ...stop.goal, legacy: true } } : stop,
-  );
-  return { ...lesson, stops: rules === 1 ? withLeakedFiles(stops, lesson) : stops };
+  const stops = lesson.stops.map((stop) => stopUnder(stop, rules));
+  return withFormerStarts({ ...lesson, stops: rules === 1 ? withLeakedFiles(stops, lesson) : stops });
 }
 
-function withGuessedChanges(stop: Stop): Stop {
-  const { tasks, goal, exam } = stop;
-  const guessing = <Exercise extends Marked>(one: Exercise): Exercise => ({ ...one, guessesChanges: true });
-  return {
-    ...stop,
-    ...(tasks && { tasks: tasks.map(guessing) }),
-    ...(goal && { goal: guessing(goal) }),
-    ...(exam && { exam: { ...exam, tasks: exam.tasks.map(guessing) } }),
-  };
+function stopUnder(given: Stop, rules: number): Stop {
+  const guessing = withExercises(given, (exercise) => ({ ...exercise, guessesChanges: true }));
+  const stop = withConditions(guessing, (condition) => conditionUnder(condition, rules));
+  const { goal } = stop;
+  return rules < 3 && goal && !goal.until ? { ...stop, goal: { ...goal, countsScripts: true } } : stop;
 }
 
 function conditionUnder(condition: Condition, rules: number): Condition {
   const { ran, output, objects, where, writes } = condition;
   const strictness = rules === 2 && { strict: true };
-  if (ran !== undefined) return { ...condition, ...strictness, legacy: true };
+  if (ran !== undefined) return { ...condition, ...strictness, literal: true };
   if (output !== undefined) return { ...condition, ...strictness };
   if (rules > 1) return condition;
   const { are, ...ofAnyAge } = condition;
   const kept = objects === undefined ? condition : ofAnyAge;
-  return (where ?? writes) === undefined ? kept : { ...kept, legacy: true };
+  return { ...kept, ...(where && { literal: true }), ...(writes !== undefined && { fromFirstLook: true }) };
 }
 
 /** A lesson that named `broken-web.yaml` gave the student its solution's `web.yaml` as well. */
@@ -85,8 +86,7 @@ function withLeakedFiles(stops: readonly Stop[], lesson: Lesson): Stop[] {
   const withheld = Object.entries(lesson.files ?? {}).filter(([name]) => !Object.hasOwn(given, name));
   const mentions = (stop: Stop, name: string): boolean => {
     const commands = ownStepsOf(stop).filter((step) => typeof step === 'string');
-    const told = (stop.tasks ?? stop.edit) ? textsIn([stop.intro, stop.tasks?.map(({ text }) => text)]) : [];
-    return [...commands, ...told].some((text) => text.includes(name));
+    return [...commands, ...sentencesForWorkIn(stop)].some((text) => text.includes(name));
   };
   return stops.map((stop) => {
     const leaked = withheld.filter(([name]) => stop === stops.find((one) => mentions(one, name)));

@@ -11,7 +11,6 @@ import { csvOf, type Row, rowsOf, withGrade } from '../../lessons/homework/grade
 import { withLaterStops } from '../../lessons/homework/hand-in.ts';
 import { signatureOf } from '../../lessons/homework/homework.ts';
 import { lessonOf } from '../../lessons/homework/test-example.ts';
-import { readGivenLesson } from '../../lessons/read/read.ts';
 
 const FOLDER = 'src/released/testdata/lessons/';
 const TEXT = readFileSync(`${FOLDER}disputed.lesson.yaml`, 'utf8');
@@ -109,21 +108,21 @@ it.each([
 it('an older lesson whose own command meets "ran" only by its text keeps its signature', () => {
   const stop = '{ name: A, do: [kubectl get pods | grep a], until: { ran: kubectl get grep } }';
   const older = lessonOf(`lesson: 1\ntitle: A\nstops: [${stop}]`);
-  expect(older.stops[0]?.until).toEqual({ ran: 'kubectl get grep', legacy: true });
+  expect(older.stops[0]?.until).toEqual({ ran: 'kubectl get grep', literal: true });
   expect(signatureOf(older)).toEqual(signatureOf(lessonOf(`lesson: 1\nrules: 4\ntitle: A\nstops: [${stop}]`)));
 });
 
-it('an invented tag still runs for an earlier hand-in, and in a given lesson without rules', () => {
+it('an invented tag still runs for an earlier hand-in, and in a lesson of format 1 without rules', () => {
   const task = '{text: Run it., until: {pods: run=web, are: ready}, solution: [kubectl run web --image=nginx]}';
   const text = `lesson: 1\ntitle: Tags\nstops: [{name: Run, say: Done., tasks: [${task}]}]`;
-  const given = (more: string): Lesson => (readGivenLesson(more + text) as { lesson: Lesson }).lesson;
+  const today = lessonOf(text.replace('lesson: 1', 'lesson: 2'));
   const stops = [{ ms: 20_000, inputs: [typing(1, 'kubectl run web --image=someone/web:nope')] }];
   const work = { of: signatureOf(lessonOf(text)), stops };
   const rows = [
-    rowOf(work, lessonOf(text)),
+    rowOf(work, today),
+    rowOf({ ...work, rules: 4 }, today),
     rowOf({ ...work, rules: 4 }, lessonOf(text)),
-    rowOf({ ...work, rules: 4 }, given('')),
-    rowOf({ ...work, rules: 4 }, given('rules: 4\n')),
+    rowOf({ ...work, rules: 4 }, lessonOf(`rules: 4\n${text}`)),
   ];
   expect(rows.map(({ points }) => points)).toEqual([[1], [0], [1], [0]]);
   expect(rows.flatMap(({ notes }) => notes)).toEqual([]);

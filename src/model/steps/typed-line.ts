@@ -1,10 +1,10 @@
 /**
- * The condition `ran` as the releases up to c8ab79a5 decided it: from the text of the line that was typed, and of what
- * the terminal showed then. Hand-ins depend on it, so it must not change.
+ * Judges a command by the text of the line that was typed, and of what the terminal showed then. `literal` and
+ * `guessesChanges` ask for that. Hand-ins depend on it, so it must not change.
  */
-import { commandWordsOf, hasWords } from '../../../model/steps/command-words.ts';
-import type { Condition } from '../../../model/steps/conditions.ts';
-import { isDryRunLine, PLAIN_ERROR } from '../../../model/steps/printed-lines.ts';
+import { commandWordsOf, hasWords } from './command-words.ts';
+import type { Condition } from './conditions.ts';
+import { isDryRunLine, PLAIN_ERROR } from './printed-lines.ts';
 
 interface Typed {
   readonly line: string;
@@ -78,3 +78,7 @@ function isPretence([command = '', ...later]: readonly string[], wanted: string)
   const isStored = later.some((one, i) => STORES_ITS_INPUT.test(one) && !isPretence(later.slice(i), wanted));
   return isUnasked(HELP) || (isUnasked(DRY_RUN) && !isStored) || (isUnasked(PRINTS_ITS_WORDS) && later.length === 0);
 }
+
+const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
+
+export const seemsToChange = (line: string): boolean => !READS.test(line);

@@ -1,3 +1,6 @@
+/** How format 1 looked for names and numbers in a lesson. */
+import { textsIn } from '../../../lessons/format/references.ts';
+
 /** The numbers from 0 to 10 in the page's languages. */
 const NUMBER_WORDS = [
   'zero one two three four five six seven eight nine ten',
@@ -12,6 +15,11 @@ export const wordsOf = (text: string): string[] =>
     return number < 0 ? word : String(number);
   });
 
-/** Whether a text has the words of a value, one after the other. */
-export const mentions = (text: string, value: string): boolean =>
-  ` ${wordsOf(text).join(' ')} `.includes(` ${wordsOf(value).join(' ')} `);
+/** The first group of each match in the commands and manifests, once. */
+export const foundIn = (code: unknown, pattern: RegExp): string[] => [
+  ...new Set(textsIn(code).flatMap((text) => [...text.matchAll(pattern)].map(([, found = '']) => found))),
+];
+
+/** A name that a manifest or a command gives to an object. */
+export const OBJECT_NAME =
+  /(?:\bname(?:"?: *["']?|=)|\b(?:run|(?:create|expose|autoscale) (?:(?:secret|service) )?\w+)[ /])([a-z$][\w$.-]*)/g;

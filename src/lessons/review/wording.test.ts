@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
-import { misnamedIn } from './misnamed.ts';
+import { misnamedIn } from './wording.ts';
 
 const TASK = {
   text: 'Create `blog` with 3 replicas of `nginx:1.27`, within 10 minutes.',
