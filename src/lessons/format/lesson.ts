@@ -148,7 +148,7 @@ export interface Marked {
   readonly always?: readonly Invariant[];
   /** Whether the work has to survive the replacement of its pods. Strict marking works that out if it is absent. */
   readonly lasts?: boolean;
-  /** A typed line counts as a change by its text. Only src/released/lessons/old-rules/ sets it. */
+  /** A typed line counts as a change by its text. Only src/released/lessons/hand-ins.ts sets it. */
   readonly guessesChanges?: true;
 }
 
