@@ -214,3 +214,26 @@ it('an author hears that a picture draws only one of several flows', () => {
   expect(findingsOf(`${text}2/s, 3/s`)).toMatch(/^3 warning: This picture draws only one flow/m);
   expect(findingsOf(`${text}2/s`)).not.toContain('only one flow');
 });
+
+it('what is hidden leaves no empty card, and no line that leads nowhere', () => {
+  const mount = 'volumeMounts: [{ name: html, mountPath: /html }]';
+  const text = `view: idea/pod
+run: none
+manifest: |
+  apiVersion: v1
+  kind: Pod
+  metadata: { name: web }
+  spec:
+    volumes: [{ name: html, emptyDir: {} }]
+    containers:
+    - { name: server, image: nginx, ${mount} }
+    - { name: writer, image: busybox, command: [sleep, '9999'], ${mount} }
+`;
+  const countsIn = ({ boxes }: Scene): number[] => {
+    const marksOf = (id: string) => boxes.find((one) => one.id === id)?.marks ?? [];
+    return [marksOf('container/server').filter(({ type }) => type === 'rect').length, marksOf('mounts').length];
+  };
+  const [cards = 0, lines] = countsIn(endOf(text).scene);
+  expect(lines).toBe(2);
+  expect(countsIn(endOf(`${text}hide: own files, volume`).scene)).toEqual([cards - 1, 0]);
+});

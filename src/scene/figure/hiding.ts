@@ -10,14 +10,19 @@ const REACH = 3;
 /** Without the boxes of that name; or else without the lines that have these words, and the cards that say nothing else. */
 export function without(boxes: readonly Box[], written: string): readonly Box[] {
   const whole = wholeBoxesNamed(boxes, written);
-  const edited = boxes.map((one) => {
-    if (whole !== undefined) return whole.includes(one) ? undefined : one;
+  if (whole) return boxes.filter((one) => !whole.includes(one));
+  if (boxes.every((one) => linesSaying(one, written) === undefined)) return boxes;
+  return boxes.flatMap((one) => {
     const lines = linesSaying(one, written);
-    return lines === undefined ? one : withoutLines(one, lines);
+    return lines === undefined ? one : (withoutLines(one, lines) ?? []);
   });
-  if (edited.every((one, i) => one === boxes[i])) return boxes;
-  const gone = boxes.filter(({ layer }, i) => edited[i] === undefined && layer !== 'frame');
-  return edited.flatMap((one) => (one === undefined ? [] : withoutWiresTo(one, gone)));
+}
+
+/** Those of a sheet's boxes that are `kept`, without the lines that have led to the others. */
+export function withoutLooseWires(all: readonly Box[], kept: readonly Box[]): readonly Box[] {
+  if (kept.length === all.length) return kept;
+  const gone = all.filter(({ id, layer }) => layer !== 'frame' && !kept.some((one) => one.id === id));
+  return kept.map((one) => withoutWiresTo(one, gone));
 }
 
 const isText = ({ type }: Mark): boolean => type === 'text';
@@ -41,15 +46,20 @@ function withoutLines(box: Box, lines: readonly TextMark[]): Box | undefined {
 /** A box without any words holds the lines between other boxes. */
 function withoutWiresTo(box: Box, gone: readonly Box[]): Box {
   if (box.layer !== 'card' || box.marks.some(isText)) return box;
-  const leadsNowhere = (mark: Mark): boolean =>
-    mark.type === 'path' &&
-    !mark.isPipe &&
-    endsOf(mark.d).some((end) => gone.some((one) => isIn(inset(one, -REACH), end)));
-  return { ...box, marks: box.marks.filter((mark) => !leadsNowhere(mark)) };
+  const isAtGone = (end: Point): boolean => gone.some((one) => isIn(inset(one, -REACH), end));
+  const cut = box.marks.filter((mark) => endsOf(mark).some(isAtGone));
+  const ends = cut.flatMap(endsOf);
+  const isArrowhead = (mark: Mark): boolean => {
+    const [, tip, , fourth] = pointsOf(mark);
+    return fourth === undefined && ends.some(({ x, y }) => x === tip?.x && y === tip.y);
+  };
+  return { ...box, marks: box.marks.filter((mark) => !cut.includes(mark) && !isArrowhead(mark)) };
 }
 
-/** All numbers of a path are pairs. */
-function endsOf(path: string): Point[] {
-  const numbers = path.match(/-?[\d.]+/g)?.map(Number) ?? [];
-  return [numbers.slice(0, 2), numbers.slice(-2)].map(([x = 0, y = 0]) => point(x, y));
+/** Those of a line, whose numbers are all pairs. A pipe stays, because requests still travel along it. */
+function pointsOf(mark: Mark): Point[] {
+  const pairs = mark.type === 'path' && !mark.isPipe ? [...mark.d.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)] : [];
+  return pairs.map(([, x, y]) => point(Number(x), Number(y)));
 }
+
+const endsOf = (mark: Mark): Point[] => pointsOf(mark).filter((_, i, all) => i === 0 || i === all.length - 1);

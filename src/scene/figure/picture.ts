@@ -1,4 +1,5 @@
 /** The picture of an idea in a figure: as beside a lesson, in larger type, and only as high as it needs to be. */
+
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { BAD, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
@@ -9,6 +10,7 @@ import type { Picture } from '../kit/sheet/sheet.ts';
 import { TITLE, text, withType } from '../kit/sheet/type.ts';
 import type { FigureSight } from './context.ts';
 import type { Span } from './film.ts';
+import { withoutLooseWires } from './hiding.ts';
 import type { FigureScene } from './index.ts';
 
 /** These are 16 px in a column of 720 px, and 14 px on a phone. */
@@ -34,7 +36,8 @@ export function pictureScene(picture: Picture, state: ClusterState, focus: Focus
     const sheet = drawn(picture, state, { ...focus, guided, isLive: true }, isNarrow, keyIn(state, subject));
     // These controls say nothing where they cannot be pressed.
     const isIdle = (id: string): boolean => /^(mode|ground|toleration)(\/|$)/.test(id) && !sheet.offers(id);
-    sheet.boxes.splice(0, Infinity, ...kept(sheet.boxes.filter(({ id }) => !isIdle(id))));
+    const boxesDrawn = sheet.boxes.filter(({ id }) => !isIdle(id));
+    sheet.boxes.splice(0, Infinity, ...withoutLooseWires(boxesDrawn, kept(boxesDrawn)));
     const seen = sheet.boxes.filter(({ marks }) => marks.length > 0);
     const used = joined([
       ...seen.map((one): Span => [one.y, bottom(one)]),
