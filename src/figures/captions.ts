@@ -3,7 +3,7 @@
 import { firstValueOf, isPlayable, listOfValues } from '../model/figures/controls.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import type { Condition, Conditions } from '../model/steps/conditions.ts';
-import { isTriedInCopy } from '../model/steps/conditions.ts';
+import { hasMeasure, isTriedInCopy } from '../model/steps/conditions.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import { variablesOf, withValue } from './controls/values.ts';
 
@@ -24,8 +24,7 @@ const partsOf = (when: Conditions | string): Condition[] =>
 /** These count what has happened since the first frame, so they would hold for ever. */
 const eventsIn = ({ when }: FigureCaption): Condition[] =>
   partsOf(when).filter(
-    ({ requests, restarts, output, ran, writes, messages, are, count = '1..' }) =>
-      (requests ?? restarts ?? output ?? ran ?? writes ?? messages ?? are === 'new') && `${count}`.endsWith('..'),
+    (one) => (hasMeasure(one, 'tally') || one.are === 'new') && `${one.count ?? '1..'}`.endsWith('..'),
   );
 
 interface Reading {

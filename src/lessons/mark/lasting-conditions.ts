@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import { leavesOf } from '../../model/steps/conditions.ts';
+import { hasMeasure, leavesOf } from '../../model/steps/conditions.ts';
 import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
@@ -21,19 +21,8 @@ const wantsSome = ({ count }: Condition): boolean => !isWithin(0, count);
 const pathsOf = ({ where = {} }: Condition): string => Object.keys(where).join(' ');
 
 /** It counts what has happened during the stop. */
-export const isEvent = ({
-  ran,
-  output,
-  writes,
-  restarts,
-  messages,
-  requests,
-  stoppedApps,
-  throttled,
-  are,
-}: Condition): boolean =>
-  (ran ?? output ?? writes ?? restarts ?? messages ?? requests ?? stoppedApps ?? throttled) !== undefined ||
-  ['new', 'old', 'leaving'].includes(are ?? '');
+export const looksBack = (condition: Condition): boolean =>
+  hasMeasure(condition, 'tally', 'past') || ['new', 'old', 'leaving'].includes(condition.are ?? '');
 
 /** It asks for a fault, or for one moment in the work of an autoscaler. */
 const isPassing = (one: Condition): boolean =>
@@ -62,7 +51,7 @@ export function lastingConditionsOf(exercise: Exercise, isGoal: boolean): Condit
   const { marking, lasts, solution } = exercise;
   if (!(lasts ?? marking)) return [];
   const all = [...(isGoal && !('until' in exercise && exercise.until) ? [SERVED] : []), ...conditionsOf(exercise)];
-  const states = all.filter((one) => !leavesOf(one).some(isEvent));
+  const states = all.filter((one) => !leavesOf(one).some(looksBack));
   if (lasts) return states;
   if (!isGoal && (all.some(isPassing) || !states.flatMap(leavesOf).some(isRepair))) return [];
   return solution.length > 0 ? states : states.filter((one) => !leavesOf(one).some(isInsidePod));

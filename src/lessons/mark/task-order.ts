@@ -8,7 +8,7 @@ import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { hashOf } from '../format/variation.ts';
 import { conditionsOf } from './invariants.ts';
-import { isEvent } from './lasting-conditions.ts';
+import { looksBack } from './lasting-conditions.ts';
 
 const UNDER_WAY_MS = 90_000;
 
@@ -27,7 +27,7 @@ export function tallyOf(watch: Watch, task: Task): number {
 /** What shows that the reader has acted on a task. Its other conditions may follow from the task before it. */
 export function signsOf(task: Task): Condition[] {
   const cheap = conditionsOf(task).filter((one) => !isTriedInCopy(one));
-  const events = cheap.filter((one) => !one.stoppedApps && leavesOf(one).some(isEvent));
+  const events = cheap.filter((one) => !one.stoppedApps && leavesOf(one).some(looksBack));
   return events.length > 0 ? events : cheap;
 }
 

@@ -2,35 +2,47 @@
 
 export const POD_STATES = ['ready', 'unready', 'placed', 'unplaced', 'leaving', 'new', 'old', 'evictable'] as const;
 
-export const MEASURES = [
-  'pods',
-  'restarts',
-  'containers',
-  'objects',
-  'writes',
-  'stoppedApps',
-  'endpoints',
-  'rules',
-  'requests',
-  'load',
-  'queued',
-  'throttled',
-  'strain',
-  'messages',
-  'running',
-  'faults',
-  'output',
-  'ran',
-  'logs',
-  'file',
-  'reaches',
-  'connects',
-  'can',
-  'canBeyond',
-  'succeeds',
-] as const;
+/**
+ * A `state` describes the cluster now. A `tally` counts what has happened during the stop, and only grows. The `past`
+ * looks back in another way. A `trial` would change the cluster, so it is made in a copy.
+ */
+export type MeasureKind = 'state' | 'tally' | 'past' | 'trial';
 
-export type Measure = (typeof MEASURES)[number];
+const MEASURE_KINDS = {
+  pods: 'state',
+  restarts: 'tally',
+  containers: 'state',
+  objects: 'state',
+  writes: 'tally',
+  stoppedApps: 'past',
+  endpoints: 'state',
+  rules: 'state',
+  requests: 'tally',
+  load: 'state',
+  queued: 'state',
+  throttled: 'past',
+  strain: 'state',
+  messages: 'tally',
+  running: 'state',
+  faults: 'state',
+  output: 'tally',
+  ran: 'tally',
+  logs: 'state',
+  file: 'state',
+  reaches: 'trial',
+  connects: 'trial',
+  can: 'trial',
+  canBeyond: 'state',
+  succeeds: 'trial',
+} as const satisfies Record<string, MeasureKind>;
+
+export type Measure = keyof typeof MEASURE_KINDS;
+
+export const MEASURES = Object.keys(MEASURE_KINDS) as readonly Measure[];
+
+/** Whether a condition itself has a measure of one of these kinds. */
+export const hasMeasure = (condition: Condition, ...kinds: readonly MeasureKind[]): boolean =>
+  MEASURES.some((name) => condition[name] !== undefined && kinds.includes(MEASURE_KINDS[name]));
 
 /** `3`, `3..5`, `3..` or `..5`. */
 export type Range = number | string;
@@ -102,5 +114,5 @@ export const pathsIn = (where: Where = {}): string[] =>
   Object.entries(where).flatMap(([path, test]) => [path, ...(typeof test === 'object' ? pathsIn(test.has) : [])]);
 
 /** Whether finding out would change the cluster, so that it needs a copy. */
-export const isTriedInCopy = ({ reaches, connects, can, succeeds, any = [], not = [] }: Condition): boolean =>
-  (reaches ?? connects ?? can ?? succeeds) !== undefined || [...any, not].flat().some(isTriedInCopy);
+export const isTriedInCopy = (condition: Condition): boolean =>
+  leavesOf(condition).some((one) => hasMeasure(one, 'trial'));

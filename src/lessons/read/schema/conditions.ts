@@ -1,6 +1,8 @@
 /** What a lesson can ask about a cluster. */
+
 import { FAULT_KINDS } from '../../../engine/inputs/faults/catalogue.ts';
 import { STRAINS } from '../../../model/pictures/load.ts';
+import type { Measure } from '../../../model/steps/conditions.ts';
 import { MEASURES, POD_STATES } from '../../../model/steps/conditions.ts';
 import {
   bound,
@@ -38,7 +40,7 @@ export const WHERE = map(
 );
 FIELD_TEST.has = WHERE;
 
-const COUNTED: Fields = {
+const COUNTED: Fields & Record<Measure, Schema> = {
   pods: text('Pods with these labels (app=web), of this name, or `all`. Terminating pods count only when asked for.'),
   restarts: text('Restarts of the containers of these pods.'),
   containers: text('Containers of these pods that really run, whatever the API says.'),
