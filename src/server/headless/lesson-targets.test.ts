@@ -19,6 +19,7 @@ const EXPOSE = 'kubectl expose deployment blog --port=80';
 const scale = (count: number) => `kubectl scale deployment blog --replicas=${count}`;
 const TASK: Task = {
   text: 'Run three pods behind a Service named blog.',
+  told: ['blog'],
   until: [{ pods: 'app=blog', count: 3 }, { objects: 'Service/blog' }],
   solution: [scale(3), 'kubectl create configmap unmentioned', EXPOSE],
 };
