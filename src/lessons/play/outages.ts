@@ -37,11 +37,7 @@ export function follow(
   const span = Math.ceil((now - since) / 1000) + LEAD_SECONDS;
   const points = ask(watch.cluster, 'loadHistory', { users, seconds: span }).points.filter(({ at }) => at < end);
   if (now < end) return { since, now, links, points };
-  return {
-    since,
-    now: end,
-    links,
-    points,
-    result: links.at(-1) ? 'harmed' : watch.holds(also) ? 'prevented' : 'unmet',
-  };
+  const ended = { since, now: end, links, points };
+  if (links.at(-1)) return { ...ended, result: 'harmed' };
+  return { ...ended, result: watch.holds(also) ? 'prevented' : 'unmet' };
 }

@@ -24,8 +24,9 @@ function fieldsIn(value: unknown, keys: readonly string[], path: string): Field[
   if (typeof value !== 'object' && value !== undefined) return [{ keys, path, value: value as Scalar }];
   return Object.entries(value ?? {}).flatMap(([key, inner]) => {
     const isUnordered = Array.isArray(value) && !/\.(containers|ports)$/.test(path);
-    const name = path.endsWith('.env') ? inner.name : isUnordered ? '*' : undefined;
-    return fieldsIn(inner, [...keys, key], `${path}.${name ?? key}`);
+    const place = isUnordered ? '*' : key;
+    const name = path.endsWith('.env') ? (inner.name ?? key) : place;
+    return fieldsIn(inner, [...keys, key], `${path}.${name}`);
   });
 }
 

@@ -1,17 +1,20 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Conditions } from '../../model/steps/conditions.ts';
+import type { Conditions } from '../../model/steps/conditions.ts';
+import { leavesOf } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 
-export const textsOf = (step: Step): string[] =>
-  typeof step === 'string' ? [step] : 'apply' in step ? [step.apply] : 'write' in step ? Object.values(step.write) : [];
+export function textsOf(step: Step): string[] {
+  if (typeof step === 'string') return [step];
+  if ('apply' in step) return [step.apply];
+  return 'write' in step ? Object.values(step.write) : [];
+}
 
-export const nameOf = (step: Step): string =>
-  typeof step === 'string'
-    ? (step.split('\n')[0] ?? '')
-    : 'write' in step
-      ? `write: ${Object.keys(step.write).join(', ')}`
-      : JSON.stringify(step).replaceAll('"', '').slice(0, 80);
+export function nameOf(step: Step): string {
+  if (typeof step === 'string') return step.split('\n')[0] ?? '';
+  if ('write' in step) return `write: ${Object.keys(step.write).join(', ')}`;
+  return JSON.stringify(step).replaceAll('"', '').slice(0, 80);
+}
 
 /** The steps on one line, without the middle of a long manifest. */
 export const commandsOf = (steps: readonly Step[]): string =>
@@ -30,9 +33,6 @@ export const isNamedIn = (text: string, { metadata: { name = '' } }: KubernetesO
 /** The keys of a manifest and of labels are no names, and neither is an image with its tag. */
 export const isUsedBy = (steps: readonly Step[], object: KubernetesObject): boolean =>
   steps.flatMap(textsOf).some((text) => isNamedIn(text.replace(/[\w.-]+(=|:(?!\d+(?![\w.])))/g, ' '), object));
-
-const leavesOf = (conditions: Conditions): Condition[] =>
-  [conditions].flat().flatMap((one) => [one, ...[...(one.any ?? []), one.not ?? []].flatMap(leavesOf)]);
 
 /** Whether conditions look at an object, or at the pods of a workload. */
 export function isCountedBy(conditions: Conditions, object: KubernetesObject): boolean {

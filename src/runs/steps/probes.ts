@@ -91,7 +91,8 @@ function hasSucceeded({ isOpen, status, body = '', lookUp }: TestedRequest, to: 
 export function allowed(cluster: SimulatedCluster, what: string, { as, namespace = 'default' }: Condition): number {
   const scope = namespace === '*' ? '--all-namespaces' : `--namespace=${namespace}`;
   const { text } = runInCopy(cluster, `kubectl auth can-i ${what} ${scope}${as === undefined ? '' : ` --as=${as}`}`);
-  return /^yes\b/m.test(text) ? 1 : /^no\b/m.test(text) ? 0 : UNKNOWN;
+  if (/^yes\b/m.test(text)) return 1;
+  return /^no\b/m.test(text) ? 0 : UNKNOWN;
 }
 
 export function succeeded(cluster: SimulatedCluster, command: string, { contains }: Condition): number {

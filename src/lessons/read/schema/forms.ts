@@ -89,8 +89,10 @@ export const bound = (description: string): Schema => either(description, ...TEX
 export const FILE_NAME: Schema = { type: 'string', pattern: '^\\w[\\w.-]*$', examples: ['web.yaml'] };
 
 /** The JSON type of a value that was read. */
-export const typeOf = (value: unknown): string =>
-  Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;
+export function typeOf(value: unknown): string {
+  if (Array.isArray(value)) return 'array';
+  return value === null ? 'null' : typeof value;
+}
 
 /** Of the forms that a schema allows, the one of that type. */
 export const formOf = (schema: Schema, type: string): Schema | undefined =>
