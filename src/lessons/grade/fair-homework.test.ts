@@ -124,11 +124,12 @@ stops:
   - name: Deploy
     tasks:
       - text: Run two replicas of nginx:1.27 as web.
+        told: all
         until:
           - { objects: Deployment/web, where: { spec.replicas: { atLeast: 2 }, spec.template.spec.containers.0.image: 'nginx:1.27' } }
           - { pods: app=web, are: ready, count: 2.. }
         solution: [kubectl create deployment web --image=nginx:1.27 --replicas=2]
-      - { text: Expose web., until: { objects: Service/web }, solution: [kubectl expose deployment web --port=80] }
+      - { text: Expose web., told: all, until: { objects: Service/web }, solution: [kubectl expose deployment web --port=80] }
 `);
   const typed =
     'kubectl create deployment web --image=httpd --replicas=2; kubectl expose deployment web --port=80 --name=wbe';
@@ -153,9 +154,9 @@ cluster: { workers: 2 }
 stops:
   - name: All
     tasks:
-      - { text: Run web., until: ${ready}, solution: [ls] }
-      - { text: Expose web., until: { reaches: Service/default/web }, solution: [ls] }
-      - { text: Drain a node., until: [${ready}, { ran: kubectl drain, contains: drained }], solution: [ls] }
+      - { text: Run web., told: all, until: ${ready}, solution: [ls] }
+      - { text: Expose web., told: all, until: { reaches: Service/default/web }, solution: [ls] }
+      - { text: Drain a node., told: all, until: [${ready}, { ran: kubectl drain, contains: drained }], solution: [ls] }
 `);
   const work = new Student(shop)
     .type('k create deployment web --image=nginx:1.27 --replicas=2')

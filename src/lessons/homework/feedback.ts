@@ -50,6 +50,12 @@ export function feedbackFilesOf(lesson: Lesson, rows: readonly Row[], hasSolutio
   return files;
 }
 
+function signOf(isOpen: boolean, isEarned: boolean, points: number): readonly [sign: string, look: string] {
+  if (isOpen) return ['○', 'open'];
+  if (isEarned) return ['✓', 'earned'];
+  return points > 0 ? ['◐', 'partly'] : ['✗', 'missed'];
+}
+
 /** It leaves out the row's notes, which are for the teacher and may name other students. */
 function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolean): string {
   const { student, points = [], grade } = row;
@@ -63,13 +69,7 @@ function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolea
       const isOwn = isChanged(row, item, i);
       const isEarned = isOwn || item.isWritten ? earned === item.points : grade?.done[i] === true;
       const isOpen = isUnread(row, item);
-      const [sign, look] = isOpen
-        ? ['○', 'open']
-        : isEarned
-          ? ['✓', 'earned']
-          : earned > 0
-            ? ['◐', 'partly']
-            : ['✗', 'missed'];
+      const [sign, look] = signOf(isOpen, isEarned, earned);
       // Without solutions, a sheet shows no condition that the student's link has kept back.
       const { tasks, goal } = handedOut.stops[index] ?? {};
       const checks = hasSolutions || !isWithheld((goal ?? tasks?.[item.mark])?.until) ? grade?.checks[i] : undefined;

@@ -23,10 +23,10 @@ import { solveTasks } from './tasks.ts';
 type Entered = readonly [SimulatedCluster, StopData];
 
 const builtIn = (name: string): Lesson => lessonOf(readFileSync(`src/lessons/course/${name}.yaml`, 'utf8'));
-const lessonWith = (stop: object, isStrict = true): Lesson =>
+const lessonWith = (stop: object, isStrict = true, format = 2): Lesson =>
   lessonOf(
     JSON.stringify({
-      lesson: 2,
+      lesson: format,
       ...(isStrict && { marking: 'strict' }),
       title: 'Lab',
       cluster: { workers: 2 },
@@ -202,11 +202,12 @@ it.each([
     lazy: 'kubectl create deploy web --image=nginx:1.27; sleep 9; kubectl rollout pause deploy web; kubectl set image deploy web nginx=nginx:1.28',
     unusual: 'kubectl create deploy web --image=nginx:1.28; sleep 1; kubectl rollout pause deploy web',
   },
-])('homework is marked as its text means it: $text', ({ lazy, unusual, ...task }) => {
+])('homework of format 1 is marked as its text means it: $text', ({ lazy, unusual, ...task }) => {
   const earns = (line: string, isStrict: boolean): boolean | undefined => {
     const lesson = lessonWith(
       { prepare: ['kubectl create deployment api --image=nginx:1.27 --replicas=3'], tasks: [task] },
       isStrict,
+      1,
     );
     return gradeOf({ lesson, work: new Student(lesson).type(line, 20).handIn() }).done[0];
   };
