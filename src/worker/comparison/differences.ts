@@ -7,8 +7,8 @@ import type { Difference } from '../../model/protocol/comparison.ts';
 export const MAX_DIFFERENCES = 200;
 /** Fields of one object that are named. */
 const MAX_FIELDS = 4;
-/** Objects that differ all the time without meaning anything. */
-const NOISE = new Set(['Lease', 'Event']);
+/** Objects that differ all the time without meaning anything, or that only repeat a slice or a Service. */
+const NOISE = new Set(['Lease', 'Event', 'Endpoints', 'IPAddress']);
 /** Fields that differ whenever something was done at another time, and the hashes of what is compared anyhow. */
 const FIELD_NOISE =
   /([Tt]ime|Timestamp|[a-z]At|uid|resourceVersion|managedFields|ownerReferences|containerID|images|[gG]eneration|IPs?|CIDRs?|config\.(hash|mirror|seen)|last-applied-configuration)$/;

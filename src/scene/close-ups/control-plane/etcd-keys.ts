@@ -7,8 +7,8 @@ import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import type { Roles } from '../../kit/focus.ts';
 
-/** These are written all the time, and would push the story's keys out of sight. */
-const NOISE = ['Event', 'Lease'];
+/** These are written all the time or repeat an EndpointSlice, and would push the story's keys out of sight. */
+const NOISE = ['Event', 'Lease', 'Endpoints'];
 
 /** Cluster-wide objects, and what every namespace has by itself. */
 const ROUTINE = /^\w+\/\/|^ServiceAccount\/.*\/default$|\/kube-root-ca\.crt$/;
