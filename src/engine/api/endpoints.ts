@@ -10,6 +10,7 @@ import type {
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { matchesAll } from '../../model/api/selectors.ts';
 import { isListed, portsOf } from '../../model/api/service-pods.ts';
+import { deepEqual } from './share.ts';
 
 export const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
 export const ENDPOINTS_MANAGER = 'endpoints.kubernetes.io/managed-by';
@@ -47,12 +48,13 @@ function endpointsWith(metadata: Endpoints['metadata'], pods: readonly ListedPod
   const sorted = pods.toSorted(
     (a, b) => Number(b.isReady) - Number(a.isReady) || (a.address.ip < b.address.ip ? -1 : 1),
   );
-  const subsets = new Map<string, EndpointSubset>();
-  for (const { address, isReady, ports: given } of sorted.slice(0, MAX_ADDRESSES)) {
-    const ports = given.map(({ name, ...port }) => ({ ...(name && { name }), ...port }) as EndpointsPort);
-    const key = JSON.stringify(ports);
-    const subset = subsets.get(key) ?? (ports.length > 0 ? { ports } : {});
-    subsets.set(key, subset);
+  const groups: { readonly ports: readonly EndpointPort[]; readonly subset: EndpointSubset }[] = [];
+  for (const { address, isReady, ports } of sorted.slice(0, MAX_ADDRESSES)) {
+    let subset = groups.find((group) => deepEqual(group.ports, ports))?.subset;
+    if (subset === undefined) {
+      subset = ports.length > 0 ? { ports: ports.map(withoutEmptyName) } : {};
+      groups.push({ ports, subset });
+    }
     const list = isReady ? 'addresses' : 'notReadyAddresses';
     subset[list] ??= [];
     subset[list].push(address);
@@ -61,9 +63,12 @@ function endpointsWith(metadata: Endpoints['metadata'], pods: readonly ListedPod
     apiVersion: 'v1',
     kind: 'Endpoints',
     metadata: pods.length > MAX_ADDRESSES ? { ...metadata, annotations: { [OVER_CAPACITY]: 'truncated' } } : metadata,
-    ...(subsets.size > 0 && { subsets: [...subsets.values()] }),
+    ...(groups.length > 0 && { subsets: groups.map(({ subset }) => subset) }),
   };
 }
+
+const withoutEmptyName = ({ name, ...port }: EndpointPort): EndpointsPort =>
+  ({ ...(name && { name }), ...port }) as EndpointsPort;
 
 function addressOf(service: Service, { metadata: { name, namespace, uid }, spec, status }: Pod): EndpointAddress {
   const hostname = spec.subdomain === service.metadata.name && spec.hostname;

@@ -134,7 +134,7 @@ const verdict = (version?: string): string =>
 /** The warnings about an accepted address. Source: apimachinery/pkg/util/validation/ip.go (GetWarningsForIP) */
 export function addressWarnings(field: string, text: string, version?: string): string[] {
   const address = parseAddress(text);
-  if (address === undefined) return [];
+  if (address === undefined || !(address.isOdd || text.includes(':'))) return [];
   const better = JSON.stringify(addressText(address));
   const odd = `${field}: non-standard IP address ${JSON.stringify(text)} ${verdict(version)}: use ${better}`;
   if (address.isOdd) return [odd];

@@ -29,7 +29,7 @@ export const LARGE = {
   objects: 2_000,
   /** A new EndpointSlice does not make the controller compare all of its Service's slices again. */
   slicesOfService: 3,
-  /** In a cluster that takes shortcuts, a Service's Endpoints are written at most every ten seconds. */
+  /** In a cluster that takes shortcuts, a Service's Endpoints are written only when its pods stop changing. */
   podsOfService: 50,
 } as const;
 

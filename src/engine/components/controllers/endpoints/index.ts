@@ -10,14 +10,14 @@ import { type Controller, type ControllerContext, DONE } from '../controller.ts'
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
 import { byLabel, bySelector } from '../informers.ts';
 import { deleteCall } from '../object-calls.ts';
-import { endpointsBatchMs } from '../shortcuts/index.ts';
+import { type Batch, dueAt, isBatched } from '../shortcuts/endpoints-batches.ts';
 
 interface EndpointsState {
-  /** The Services that collect the changes of their pods, until their timer fires. */
-  readonly batching: Table<true>;
+  /** By Service. */
+  readonly batches: Table<Batch>;
 }
 
-const newBatching = defineTable<true>('endpoints/batching');
+const newBatches = defineTable<Batch>('endpoints/batches');
 
 /** Lists the pods behind every Service in the Endpoints of its name. Source: pkg/controller/endpoint/endpoints_controller.go */
 export const endpointsController: Controller<EndpointsState> = {
@@ -26,16 +26,19 @@ export const endpointsController: Controller<EndpointsState> = {
   watches: ['services', 'pods', 'endpoints'],
   workers: 5,
   maxRetries: 15,
-  create: () => ({ batching: newBatching() }),
+  create: () => ({ batches: newBatches() }),
   observe(state, delta, context) {
     const { informer, type, object } = delta;
     if (informer === 'pods') return observePod(state, delta, context);
     // Endpoints that somebody writes before their Service are left alone.
-    if (informer === 'services' || (type !== 'update' && object.metadata.labels?.[ENDPOINTS_MANAGER]))
-      context.enqueue(objectKey(object));
+    if (informer === 'endpoints' && (type === 'update' || !object.metadata.labels?.[ENDPOINTS_MANAGER])) return;
+    state.batches.delete(objectKey(object));
+    context.enqueue(objectKey(object));
   },
   sync(state, key, context) {
-    state.batching.delete(key);
+    const batch = state.batches.get(key);
+    if (batch !== undefined && dueAt(batch) > context.now) return { requeueAfterMs: dueAt(batch) - context.now };
+    state.batches.delete(key);
     const service = context.store<Service>('services').get(key);
     const live = context.store<Endpoints>('endpoints').get(key);
     if (service === undefined) return live ? { calls: [deleteCall(live)] } : DONE;
@@ -62,17 +65,14 @@ function observePod(state: EndpointsState, { type, object, old }: Delta, context
   } else if (before === undefined || endpointsDiffer(before, pod)) enqueueServices(state, pod, context);
 }
 
-function enqueueServices({ batching }: EndpointsState, pod: Pod, context: ControllerContext): void {
+function enqueueServices({ batches }: EndpointsState, pod: Pod, context: ControllerContext): void {
   const services = context.store<Service>('services');
   for (const pair of byLabel(pod) ?? []) {
     for (const key of services.keysBy('selector', pair)) {
-      if (batching.has(key) || !matchesAll(services.get(key)?.spec.selector ?? {}, pod.metadata.labels)) continue;
-      const batchMs = endpointsBatchMs(context, pair);
-      if (batchMs === 0) context.enqueue(key);
-      else {
-        batching.set(key, true);
-        context.enqueueAfter(key, batchMs);
-      }
+      if (!matchesAll(services.get(key)?.spec.selector ?? {}, pod.metadata.labels)) continue;
+      const batch = batches.get(key);
+      if (batch === undefined) context.enqueue(key);
+      if (isBatched(context, pair)) batches.set(key, { firstAt: batch?.firstAt ?? context.now, lastAt: context.now });
     }
   }
 }

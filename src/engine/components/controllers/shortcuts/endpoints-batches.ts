@@ -1,0 +1,22 @@
+/**
+ * Each write of Endpoints lists all pods of its Service, so one for each change takes quadratic time. A large Service
+ * collects the changes of its pods instead, much as with the controller manager's `--endpoint-updates-batch-period`.
+ */
+import { LARGE } from '../../../../model/runs/sizes.ts';
+import type { ControllerContext } from '../controller.ts';
+import { takesShortcuts } from './index.ts';
+
+/** When the first and the last of the changes came that have yet to be written. */
+export interface Batch {
+  readonly firstAt: number;
+  readonly lastAt: number;
+}
+
+const PAUSE_MS = 2_000;
+const LONGEST_MS = 30_000;
+
+/** Whether a Service that selects by this label collects changes. */
+export const isBatched = (context: ControllerContext, label: string): boolean =>
+  takesShortcuts(context) && context.store('pods').keysBy('label', label).size > LARGE.podsOfService;
+
+export const dueAt = ({ firstAt, lastAt }: Batch): number => Math.min(lastAt + PAUSE_MS, firstAt + LONGEST_MS);
