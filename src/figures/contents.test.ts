@@ -74,6 +74,7 @@ it.each<[string, Partial<Figure['contents']>]>([
   ['kubectl create role reader --verb=get --resource pods,secrets', { roleResources: ['pods', 'secrets'] }],
   ['ssh kind-worker "sudo systemctl stop kubelet"', { components: ['kubelet'] }],
   ['kubectl get pod create', { mayAddObjects: false }],
+  [`echo ${'$('.repeat(300)}kubectl top pods${')'.repeat(300)}`, { addOns: [] }],
   ["echo 'unfinished", { addOns: [] }],
 ])('%j has %j', (command, contents) => {
   expect(figureOf(`run: ${JSON.stringify(command)}`).contents).toMatchObject(contents);

@@ -5,6 +5,8 @@ import { type Command, joinParsed, type KubectlCall, type Parsed, valuesOfFlag }
 import type { Step } from '../model/steps/steps.ts';
 import { isInline } from './files.ts';
 
+/** Of scripts within scripts. What lies deeper says nothing about a figure. */
+const DEEPEST = 4;
 const NAMESPACE_FLAGS = ['-n', '--namespace'];
 
 export const parseManifests = (texts: readonly string[]): Parsed => ({
@@ -17,28 +19,28 @@ export const parseSteps = (steps: readonly Step[]): Parsed => joinParsed(steps.m
 
 function parseStep(step: Step): Parsed {
   if (typeof step === 'string') return parseScript(step);
-  if ('write' in step) return joinParsed(Object.values(step.write).map(parseInner));
+  if ('write' in step) return joinParsed(Object.values(step.write).map((text) => parseInner(text)));
   if ('apply' in step && isInline(step.apply)) return parseManifests([step.apply]);
   return parseManifests('act' in step && step.act.act === 'apply' ? [step.act.text] : []);
 }
 
 /** A text that a command is given is a manifest or a patch, or else a script, as after `sh -c`. */
-function parseInner(text: string): Parsed {
+function parseInner(text: string, depth = 0): Parsed {
   const data = parseManifests(/^\s*[{[]|\n/.test(text) ? [text] : []);
-  return data.documents.some((document) => typeof document === 'object') ? data : parseScript(text);
+  return data.documents.some((document) => typeof document === 'object') ? data : parseScript(text, depth);
 }
 
-function parseScript(script: string): Parsed {
+function parseScript(script: string, depth = 0): Parsed {
   const lines: string[][] = [[]];
   const inner: Parsed[] = [];
-  for (const { word, operator } of tokensOf(script)) {
+  for (const { word, operator } of depth > DEEPEST ? [] : tokensOf(script)) {
     if (operator !== undefined) lines.push([]);
     if (word === undefined) continue;
-    for (const part of word) if ('s' in part) inner.push(parseScript(part.s));
+    for (const part of word) if ('s' in part) inner.push(parseScript(part.s, depth + 1));
     const text = word.map(textOf).join('');
     const value = text.replace(/^-[\w-]+=/, '');
-    const hasInner = /\s|^\[?\{"/.test(value) && value.length < script.length;
-    if (hasInner) inner.push(parseInner(value));
+    const hasInner = /\s|^\[?\{"/.test(value);
+    if (hasInner) inner.push(parseInner(value, depth + 1));
     else lines.at(-1)?.push(text);
   }
   const commands = lines.filter((words) => words.length > 0).map(commandOf);
