@@ -43,11 +43,11 @@ it('all requests fly, only writes are acts, and the run replays exactly; that en
   expect(heard(host, 1).at(-1)).toMatchObject({ response: { status: 0 } });
 });
 
-it('a read for which the API server first stores objects is an act, and the next one is not', () => {
+it('a read of Endpoints is no act', () => {
   const host = new TestHost();
   for (const id of [1, 2]) {
     visit(host, id, { method: 'GET', path: '/api/v1/namespaces/default/endpoints/kubernetes' });
     expect(heard(host, id)).toMatchObject([{ response: { status: 200 } }]);
   }
-  expect(readRun(JSON.stringify(host.ask({ ask: 'run' }))).inputs).toHaveLength(1);
+  expect(readRun(JSON.stringify(host.ask({ ask: 'run' }))).inputs).toEqual([]);
 });

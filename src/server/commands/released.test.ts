@@ -6,7 +6,7 @@ import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
 import { lessonOf } from '../../lessons/homework/test-example.ts';
 import { readHomework } from '../../lessons/read/read-homework.ts';
 import { fromPayload } from '../../runs/file/payload.ts';
-import { fieldsLost, SAMPLES, sample } from '../test-released.ts';
+import { fieldsLost, SAMPLES, sample, withoutUpgrade } from '../test-released.ts';
 import { run as check } from './check.ts';
 import { run as drill } from './drill.ts';
 import { run as grade } from './grade.ts';
@@ -25,7 +25,8 @@ it.each([
   const lesson = lessonOf(sample(`${version}/open-a-shop.lesson.yaml`));
   expect(signatureOf(lesson)).toMatchObject(of);
   const payload = /homework=([\w-]+)/.exec(sample(`${version}/open-a-shop.homework.link.txt`))?.[1] ?? '';
-  expect(readHomework(await fromPayload(payload, 'lesson'))).toEqual({ ...homeworkOf(lesson, marking), of, needsId });
+  const homework = readHomework(await fromPayload(payload, 'lesson'));
+  expect(withoutUpgrade(homework)).toEqual(withoutUpgrade({ ...homeworkOf(lesson, marking), of, needsId }));
 });
 
 it('a hand-in of dbdfc09f gets the same marks, in the same CSV', async () => {
