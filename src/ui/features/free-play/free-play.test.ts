@@ -170,7 +170,7 @@ it('suggests a drill while all works, and the cause and the end of a back-off on
     pods().reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0);
   const before = restarts();
   suggestionsFor(session)[0]?.run();
-  cluster.advanceTo(query.mock.lastCall?.[0].with - 3_000);
+  cluster.advanceTo(query.mock.lastCall?.[0].given - 3_000);
   expect(restarts()).toBe(before);
   cluster.advance(6_000);
   expect(restarts()).toBe(before + 1);
