@@ -1,8 +1,9 @@
 /** A schema as a table of fields. A nested object is a link if it has a section, and otherwise adds rows. */
-import { CLUSTER, FAULT } from '../../src/lessons/read/schema/actions.ts';
-import { CONDITION, WHERE } from '../../src/lessons/read/schema/conditions.ts';
-import type { Fields, Schema } from '../../src/lessons/read/schema/forms.ts';
+
 import { VIEW } from '../../src/lessons/read/schema/picture.ts';
+import { CLUSTER, FAULT } from '../../src/runs/schema/actions.ts';
+import { CONDITION, WHERE } from '../../src/runs/schema/conditions.ts';
+import type { Fields, Schema } from '../../src/runs/schema/forms.ts';
 import { code, codes, numeral, prose, table } from './markdown.ts';
 
 /** The objects that have a section on the same page, by its title. */

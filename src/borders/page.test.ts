@@ -32,6 +32,7 @@ describe('imports of the page', () => {
       'features may not import lessons',
     ],
     ['ui/features/drill/store.ts', "import type { Stop } from '../../../lessons/format/lesson.ts';", 'stand on top'],
+    ['labs/read-settings.ts', "import { readLesson } from '../lessons/read/read.ts';", 'stand on top'],
     ['client/stepper.ts', "import type { Stop } from '../lessons/format/lesson.ts';", 'stand on top'],
     [
       'ui/stage/Diagram.tsx',
@@ -106,6 +107,7 @@ const SHARED = [
   'scene',
   'client',
   'runs/file',
+  'runs/schema',
   'released',
   'own-app/report',
   'own-app/shared',
@@ -117,7 +119,7 @@ const SHARED = [
   'classroom',
   'languages/en',
 ];
-const BELOW_LESSONS = ['client', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
+const BELOW_LESSONS = ['client', 'labs', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
 const OF_WORKER = ['figures/client', 'worker/part-scripts'];
 
 function whyWrongInUi(file: string, target: string): string | undefined {

@@ -30,13 +30,8 @@ export const LESSONS_IN_WORKER = ['mark', 'play', 'prove', 'review', 'grade', 'd
   (folder) => `lessons/${folder}`,
 );
 
-/** They check a lesson against the engine's own tables. */
-const LESSON_READER = [
-  'lessons/read/check-action.ts',
-  'lessons/read/read.ts',
-  'lessons/read/schema/actions.ts',
-  'lessons/read/schema/conditions.ts',
-];
+/** It checks a lesson against the engine's own tables. */
+const LESSON_READER = 'lessons/read/read.ts';
 
 /** The worker knows lessons, imports and drills only as the parts that answer its calls. */
 const SERVICES = ['lessons/playing', 'lessons/teaching', 'own-app/import/index', 'own-app/play/index'];
@@ -59,7 +54,12 @@ const RULES: Readonly<Record<string, Rule>> = {
     isAmong(target, 'model') || (isType && FACTS.has(target ?? ''))
       ? undefined
       : 'the model imports only itself and the types of facts',
-  runs: (_file, arrow) => whyWrongAboveEngine(arrow, ['runs', 'released']),
+  runs(file, arrow) {
+    if (!isIn(file, 'runs/schema')) return whyWrongAboveEngine(arrow, ['runs', 'released']);
+    return isAmong(arrow.target, 'runs/schema', 'engine', 'model', 'words', 'languages/en')
+      ? undefined
+      : "the schemas know only the engine's tables, the model and words";
+  },
   released: (_file, { target }) =>
     target === undefined || isAmong(target, 'released', 'lessons', 'engine', 'model')
       ? undefined
@@ -105,9 +105,9 @@ function whyWrongInLessons(file: string, arrow: Import): string | undefined {
   if (isAmong(withoutEnding(file), ...LESSONS_IN_WORKER))
     return whyWrongAboveEngine(arrow, ['lessons', 'released', 'runs']);
   if (isAmong(target, 'engine', ...LESSONS_IN_WORKER))
-    return LESSON_READER.includes(file) ? undefined : 'only the reader of lessons knows the engine';
+    return file === LESSON_READER ? undefined : 'only the reader of lessons knows the engine';
   return target === undefined ||
-    isAmong(target, 'lessons', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client')
+    isAmong(target, 'lessons', 'runs/schema', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client')
     ? undefined
     : 'lessons know no worker and no page';
 }

@@ -54,7 +54,6 @@ export type { WatchEvent } from './api/client/messages.ts';
 export { isRead } from './api/client/read-requests.ts';
 export { outlineOf, readManifests } from './api/manifests.ts';
 export { readYaml } from './api/read-yaml.ts';
-export { mapTexts } from './api/share.ts';
 export { lineOfField, parseYaml } from './api/yaml.ts';
 export { parseImageReference } from './components/runtime/image-reference.ts';
 export { imageNamed, pullError } from './components/runtime/images.ts';

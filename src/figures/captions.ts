@@ -2,8 +2,7 @@
 
 import { firstValueOf, isPlayable, listOfValues } from '../model/figures/controls.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
-import type { Condition, Conditions } from '../model/steps/conditions.ts';
-import { hasMeasure, isTriedInCopy } from '../model/steps/conditions.ts';
+import { type Condition, type Conditions, hasMeasure, isTriedInCopy } from '../model/steps/conditions.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import { variablesOf, withValue } from './controls/values.ts';
 

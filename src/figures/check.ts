@@ -1,7 +1,6 @@
 /** Runs a figure in every way that a reader can, and says by line what does not work or may be untrue. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import { lineIn } from '../lessons/read/read.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import { plainConditions } from '../model/figures/actions.ts';
 import { isPlayable } from '../model/figures/controls.ts';
@@ -10,6 +9,7 @@ import { type FigureLayout, NARRATED_LETTERS } from '../model/figures/size.ts';
 import { podState } from '../model/pods/pod-status.ts';
 import { SetbackError } from '../model/steps/setback.ts';
 import { isIdea } from '../model/view-addresses.ts';
+import { lineIn } from '../runs/schema/read.ts';
 import type { Span, Spans } from '../scene/figure/film.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { joined } from '../scene/figure/picture.ts';

@@ -1,21 +1,12 @@
 /** What a figure needs to know of a command line. */
 
-import { ranLinesIn, type SimulatedCluster } from '../engine/cluster.ts';
-import { summaryOf } from '../model/protocol/ran-line.ts';
+import type { SimulatedCluster } from '../engine/cluster.ts';
 import { withoutEscapes } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
 import { TEXT } from './text.ts';
 
 /** The part `output` shows the first of them. */
 export const TERMINALS = [TERMINAL, ...[2, 3, 4, 5, 6].map((number) => `${TERMINAL}-${number}`)];
-
-/** The line that says why the last command at a terminal has failed. */
-export function errorAt(cluster: SimulatedCluster, terminal: string): string | undefined {
-  const line = ranLinesIn(cluster.kernel, terminal).at(-1);
-  const errors = line === undefined ? [] : summaryOf(line).errors.map(withoutEscapes);
-  // Warnings and remarks may stand before it.
-  return errors.find((one) => /error/i.test(one)) ?? errors[0];
-}
 
 /** An error as the end of a sentence. */
 export function reasonIn(error: string): string {

@@ -1,4 +1,5 @@
 /** Finds out what a figure has in it, from its parsed manifests, commands and conditions. */
+import { scalarsIn, stringsIn, valuesOfField } from '../model/api/unvalidated.ts';
 import { awaitedBy, playedSteps } from '../model/figures/actions.ts';
 import type { AddOn, FigureContents, WrittenFigure } from '../model/figures/figure.ts';
 import {
@@ -7,15 +8,13 @@ import {
   kubectlCalls,
   objectsOf,
   type Parsed,
-  stringsIn,
-  valuesOfField,
   valuesOfFlag,
   wordsOf,
 } from '../model/figures/parsed.ts';
 import type { Condition } from '../model/steps/conditions.ts';
 import type { Step } from '../model/steps/steps.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
-import { parseManifests, parseSteps } from './parse.ts';
+import { parseManifests, parseStep } from './parse.ts';
 
 const CREATING_VERBS = ['apply', 'create', 'run', 'expose', 'autoscale'];
 const PUBLIC_TYPES = ['loadbalancer', 'nodeport'];
@@ -23,17 +22,20 @@ const GATEWAY_GROUP = 'gateway.networking.k8s.io';
 /** The phase of a pod that waits, and the reasons of one that finds no node or has to leave it. */
 const WITHOUT_ROOM: readonly unknown[] = ['Pending', 'Unschedulable', 'PreemptionByScheduler'];
 
-/** `manifests` are its files, and `actions` all of its steps. */
-export function contentsOf(figure: WrittenFigure, manifests: Parsed, actions: Parsed): FigureContents {
-  const all = joinParsed([manifests, actions]);
+/** `manifests` are its files, and `actions` has each of its steps. */
+export function contentsOf(figure: WrittenFigure, manifests: Parsed, actions: Map<Step, Parsed>): FigureContents {
+  const parsed = (step: Step): Parsed => actions.get(step) as Parsed;
+  const all = joinParsed([manifests, ...actions.values()]);
   const played = playedSteps(figure);
-  const later = parseSteps(played);
+  const later = joinParsed(played.map(parsed));
   const args = kubectlCalls(all).flatMap((call) => call.args);
   const setsRequests = valuesOfFlag(args, '--requests').length > 0;
   const serviceTypes = [...valuesOfField(all.documents, 'type'), ...valuesOfFlag(args, '--type'), ...args];
   return {
     addOns: addOnsFor(all),
-    components: [...figure.prepare, ...played].flatMap(componentsOf),
+    components: [...figure.prepare, ...played].flatMap((step) =>
+      typeof step === 'string' ? componentsOfLine(parsed(step)) : componentsOf(step),
+    ),
     // In a task, the reader can type any command.
     mayAddObjects:
       figure.task !== undefined ||
@@ -88,8 +90,8 @@ const namesSettings = (word: string): boolean =>
 /** Whether a control, a card, a quota or a command is about the field in which pods ask for CPU or memory. */
 function namesRequests({ switches, sliders, fields }: WrittenFigure, all: Parsed): boolean {
   const ofControls = [...switches, ...sliders].map(({ field }) => field);
-  const paths = stringsIn([ofControls, fields, valuesOfField(all.documents, 'hard'), wordsOf(all)]);
-  return paths.some((path) => /\brequests\.(cpu|memory)/.test(path));
+  const paths = scalarsIn([ofControls, fields, valuesOfField(all.documents, 'hard'), wordsOf(all)]);
+  return paths.some((path) => /\brequests\.(cpu|memory)/.test(String(path)));
 }
 
 const isAboutPodWithoutRoom = ({ pods, where = {} }: Condition): boolean =>
@@ -109,26 +111,32 @@ const AGENT_OF_FAULT: Readonly<Partial<Record<string, string>>> = {
   'etcd-slow-disk': 'etcd',
   'etcd-disk-loss': 'etcd',
 };
-const COMPONENT = /apiserver|scheduler|controller-manager|etcd|kubelet|containerd/g;
+/** The names of the components' systemd units and static pod manifests. */
+const ON_NODES = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'etcd', 'kubelet', 'containerd'];
+
+const plainNameOf = (address: string): string => address.replace(/^kube-(?!proxy)|@.*/g, '');
+
+/** The components whose units or manifests a command line works on. */
+function componentsOfLine(line: Parsed): string[] {
+  const words = wordsOf(line);
+  if (!words.some((word) => word === 'systemctl' || word.includes('etc/kubernetes/manifests'))) return [];
+  const names = words.map((word) => word.split('/').at(-1)?.split('.')[0] ?? '');
+  return names.filter((name) => ON_NODES.includes(name)).map(plainNameOf);
+}
 
 /** The components that an action is done to. Nearly every action sets all of them to work, which is no reason to draw them. */
-function componentsOf(step: Step): string[] {
-  if (typeof step === 'string') {
-    const words = wordsOf(parseSteps([step]));
-    const isOnComponent = words.some((word) => word === 'systemctl' || word.includes('etc/kubernetes/manifests'));
-    return isOnComponent ? words.flatMap((word) => word.match(COMPONENT) ?? []) : [];
-  }
+function componentsOf(step: Exclude<Step, string>): string[] {
   if ('act' in step && step.act.act === 'etcd') return ['etcd'];
   if ('act' in step && step.act.act === 'inject') return componentsOf({ break: step.act.fault });
   if (!('break' in step)) return [];
   const { kind, target = [], to = [] } = step.break;
-  return [AGENT_OF_FAULT[kind] ?? target, to].flat().map((one) => one.replace(/^kube-(?!proxy)|@.*/g, ''));
+  return [AGENT_OF_FAULT[kind] ?? target, to].flat().map(plainNameOf);
 }
 
 /** The words in a figure's later actions and in the targets of its users, any of which may be the name of an object. */
 export function namesUsedBy(figure: WrittenFigure): string[] {
   const ofSteps = [...playedSteps(figure), ...(figure.task?.solution ?? [])].map((step) => {
-    const parsed = parseSteps([step]);
+    const parsed = parseStep(step);
     const isParsed = typeof step === 'string' || parsed.commands.length + parsed.documents.length > 0;
     return isParsed ? [wordsOf(parsed), parsed.documents] : step;
   });

@@ -1,7 +1,7 @@
 /** The files that a figure names, and what a switch or a slider does to its manifests. */
 import { parseYaml } from '../engine/api/yaml.ts';
-import { lineIn } from '../lessons/read/read.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
+import { lineIn } from '../runs/schema/read.ts';
 
 export interface NamedFile {
   /** As it is written: `./web.yaml`. */

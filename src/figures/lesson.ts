@@ -4,8 +4,7 @@ import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { playedSteps, sendsUsers } from '../model/figures/actions.ts';
 import { loneButtonOf, settingsOf } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { stringsIn } from '../model/figures/parsed.ts';
-import type { Finding, Step } from '../model/steps/steps.ts';
+import { type Finding, type Step, variablesIn } from '../model/steps/steps.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
 import { firstActions } from './controls/values.ts';
@@ -53,7 +52,7 @@ export const withFlows = (figure: Figure, steps: readonly Step[] = []): Step[] =
 
 /** Those of the figure's variables that these parts use. */
 export function namesFor(figure: Figure, ...parts: unknown[]): Stop['let'] {
-  const used = stringsIn(parts).flatMap((text) => text.match(/(?<=\$)\w+/g) ?? []);
+  const used = variablesIn(parts);
   const all = Object.entries({ ...usualNames(figure), ...figure.let });
   return Object.fromEntries(all.filter(([name]) => used.includes(name)));
 }

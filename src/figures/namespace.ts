@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../model/api/object.ts';
 import { type KubectlCall, kubectlCalls, valuesOfFlag } from '../model/figures/parsed.ts';
 import type { Files } from '../model/steps/steps.ts';
 import { isCommandLine, objectsIn, writtenTexts } from './files.ts';
-import { parseSteps } from './parse.ts';
+import { parseStep } from './parse.ts';
 import type { Fields } from './spellers.ts';
 
 type Objects = readonly Partial<KubernetesObject>[];
@@ -37,7 +37,7 @@ function usedBy(fields: Fields, files: Files): string[] {
   for (const written of writtenTexts(fields)) {
     if (written.key === 'apply') used.push(ofFiles([written.text]));
     if (!isCommandLine(written)) continue;
-    for (const call of kubectlCalls(parseSteps([written.text]))) {
+    for (const call of kubectlCalls(parseStep(written.text))) {
       // A variable has no value yet.
       const flag = call.namespace?.includes('$') ? undefined : call.namespace;
       if (call.args[0] === 'set-context') current = flag ?? current;

@@ -14,10 +14,8 @@ export const parseManifests = (texts: readonly string[]): Parsed => ({
   documents: texts.flatMap((text) => parseYaml(text).documents.map(({ value }) => value)),
 });
 
-/** The files that they name are not included. */
-export const parseSteps = (steps: readonly Step[]): Parsed => joinParsed(steps.map(parseStep));
-
-function parseStep(step: Step): Parsed {
+/** The files that it names are not included. */
+export function parseStep(step: Step): Parsed {
   if (typeof step === 'string') return parseScript(step);
   if ('write' in step) return joinParsed(Object.values(step.write).map((text) => parseInner(text)));
   if ('apply' in step && isInline(step.apply)) return parseManifests([step.apply]);

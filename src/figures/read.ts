@@ -1,11 +1,9 @@
 /** From the text of a figure and its files to a `Figure`, or to its mistakes by line. */
 
 import { readYaml } from '../engine/api/read-yaml.ts';
-import { type Complaint, complaintsOf } from '../lessons/read/check.ts';
-import { lineIn, readLesson, spelledOut } from '../lessons/read/read.ts';
-import { CLUSTER } from '../lessons/read/schema/actions.ts';
-import { typeOf } from '../lessons/read/schema/forms.ts';
+import { readLesson } from '../lessons/read/read.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
+import { scalarsIn } from '../model/api/unvalidated.ts';
 import { allSteps, stepListsOf } from '../model/figures/actions.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import {
@@ -15,13 +13,17 @@ import {
   plainText,
   type WrittenFigure,
 } from '../model/figures/figure.ts';
-import { type Parsed, stringsIn } from '../model/figures/parsed.ts';
+import { joinParsed, type Parsed } from '../model/figures/parsed.ts';
 import { isWholeMap, namesInShow, type Outline, partsIn } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { extrasOfOlderFigure } from '../released/figures/extras.ts';
 import { withStepsCounted } from '../released/lessons/upgrade.ts';
+import { CLUSTER } from '../runs/schema/actions.ts';
+import { type Complaint, complaintsOf } from '../runs/schema/check.ts';
+import { typeOf } from '../runs/schema/forms.ts';
+import { lineIn, spelledOut } from '../runs/schema/read.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { asArchitecture, ofArchitecture } from './architecture.ts';
@@ -32,7 +34,7 @@ import { variablesOf, withValue } from './controls/values.ts';
 import { FILE_IN_COMMAND, filesIn, isInline, laptopName, objectsIn } from './files.ts';
 import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
-import { parseManifests, parseSteps } from './parse.ts';
+import { parseManifests, parseStep } from './parse.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
 import { spellOut } from './short-forms.ts';
 import { type Fields, listed } from './spellers.ts';
@@ -108,14 +110,14 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
     spelled.captionPaths,
   );
   const manifests = parseManifests(Object.values(own.files));
-  const actions = parseSteps(allSteps(own));
-  const figure: Figure = { ...own, contents: contentsOf(own, manifests, actions) };
+  const steps = new Map(allSteps(own).map((step) => [step, parseStep(step)]));
+  const figure: Figure = { ...own, contents: contentsOf(own, manifests, steps) };
   if (written.view === 'architecture') return { figure: asArchitecture(figure, written) };
   const complaints = [...ofSense(written, figure, manifests), ...ofParts(written, objects), ...ofActs(figure)];
   if (complaints.length > 0) return all(complaints);
   const drawn = isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure;
   const asksForMap = outline.has('layers') || outline.view === 'map' || namesInShow(outline).includes('map');
-  const older = extrasOfOlderFigure(drawn, { manifests, actions, asksForMap });
+  const older = extrasOfOlderFigure(drawn, { manifests, actions: joinParsed([...steps.values()]), asksForMap });
   const install = written.install ?? older.install ?? figure.contents.addOns;
   return { figure: withStepsCounted({ ...drawn, ...older, install }, allSteps(figure)) };
 }
@@ -123,7 +125,7 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
 const outlineOf = (fields: Fields): Outline => ({
   has: (key) => Object.hasOwn(fields, key),
   view: fields.view === undefined ? undefined : String(fields.view),
-  show: stringsIn(fields.show).join(' '),
+  show: scalarsIn(fields.show).join(' '),
   isInteractive: fields.interactive === true,
 });
 

@@ -1,8 +1,9 @@
 /** What a figure may say, once its short forms are spelled out. Acts and conditions are those of a lesson. */
-import type { Schema } from '../lessons/read/schema/forms.ts';
+
 import { LESSON_SCHEMA } from '../lessons/read/schema/lesson.ts';
 import { ADD_ONS } from '../model/figures/figure.ts';
 import { MAP_LAYERS } from '../model/map-layers.ts';
+import type { Schema } from '../runs/schema/forms.ts';
 
 type Fields = Readonly<Record<string, Schema>>;
 

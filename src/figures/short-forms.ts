@@ -1,7 +1,7 @@
 /** Spells out a figure's short forms, so that the schema of lessons can check the rest. */
 
-import type { Complaint } from '../lessons/read/check.ts';
-import { longFormOf } from '../lessons/read/schema/short-actions.ts';
+import type { Complaint } from '../runs/schema/check.ts';
+import { longFormOf } from '../runs/schema/short-actions.ts';
 import { controlSpellers } from './controls/spelling.ts';
 import { flowsIn, OWN_TARGET } from './flows.ts';
 import { COUNTERS, conditionOf, counterOf } from './phrases.ts';

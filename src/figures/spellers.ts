@@ -1,5 +1,5 @@
 /** The tools with which short forms are spelled out. */
-import { typeOf } from '../lessons/read/schema/forms.ts';
+import { typeOf } from '../runs/schema/forms.ts';
 
 export type Fields = Record<string, unknown>;
 

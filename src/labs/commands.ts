@@ -1,4 +1,5 @@
 /** Tells the commands of a code block from its prompts and its printed output. */
+import { withInput } from '../model/text/shell-word.ts';
 import { readShell } from './shell-text.ts';
 
 export interface Command {
@@ -104,7 +105,7 @@ export function commandsIn(block: string, isShell: boolean): Command[] {
     let text = start;
     const typed = typedInto(start, lines.slice(at + 1));
     if (typed !== undefined) {
-      text = [`${start.trim()} <<'END_OF_FILE'`, ...typed, 'END_OF_FILE'].join('\n');
+      text = withInput(start.trim(), typed.join('\n'), 'END_OF_FILE');
       at += typed.length;
     }
     while (at + 1 < lines.length && readShell(text).isOpen) {

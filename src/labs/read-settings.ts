@@ -1,8 +1,9 @@
 /** Reads a lab's settings, with the checks and the messages of a lesson. */
-import { type Mistake, readAgainst } from '../lessons/read/read.ts';
-import { CLUSTER } from '../lessons/read/schema/actions.ts';
-import { conditions } from '../lessons/read/schema/conditions.ts';
-import { either, fields, list, map, type Schema, sentence, text, whole } from '../lessons/read/schema/forms.ts';
+
+import { CLUSTER } from '../runs/schema/actions.ts';
+import { conditions } from '../runs/schema/conditions.ts';
+import { either, fields, list, map, type Schema, sentence, text, whole } from '../runs/schema/forms.ts';
+import { type Mistake, readAgainst } from '../runs/schema/read.ts';
 import type { LabSettings } from './settings.ts';
 
 const commands = (description: string): Schema => list(description, text('A command, or several lines of them.'));

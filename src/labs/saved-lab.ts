@@ -1,5 +1,7 @@
 /** What a browser keeps of a reader's lab. It is a stored format: fields may be added, and none may change its meaning. */
+
 import type { Run } from '../model/runs/run.ts';
+import { readJson } from '../model/text/read-json.ts';
 import { readRun } from '../runs/file/run-file.ts';
 import type { Step } from './offers.ts';
 
@@ -37,10 +39,13 @@ export interface SavedLab {
 export type ReadLab = { readonly lab: SavedLab } | { readonly problem: 'newer' | 'damaged' };
 
 export function readSavedLab(text: string): ReadLab {
+  const json = readJson(text);
+  if ('mistake' in json) return { problem: 'damaged' };
   try {
-    const { format, version, run, page = '', terminal = '1', done = [], queue = [], drafts = {} } = JSON.parse(text);
+    const saved = json.value as SavedLab;
+    const { format, version, run, page = '', terminal = '1', done = [], queue = [], drafts = {} } = saved;
     if (format === 'orrery-lab' && version > 1) return { problem: 'newer' };
-    const hasLists = Array.isArray(done) && queue.every((job: Job) => job.steps.every((step) => 'text' in step));
+    const hasLists = Array.isArray(done) && queue.every((job) => job.steps.every((step) => 'text' in step));
     if (format !== 'orrery-lab' || version !== 1 || !hasLists) return { problem: 'damaged' };
     return { lab: { format, version, run: readRun(JSON.stringify(run)), page, terminal, done, queue, drafts } };
   } catch {

@@ -126,11 +126,3 @@ export function lastResultOf<A, B, Result>(compute: (a: A, b: B) => Result): (a:
 
 /** Joins the parts of a text that is kept for long. `+` and templates make a tree of them, which is several times as large. */
 export const joined = (...parts: string[]): string => parts.join('');
-
-/** A copy of plain data, in which every text has been changed. The names of fields stay. */
-export function mapTexts<T>(value: T, change: (text: string) => string): T {
-  if (typeof value === 'string') return change(value) as T;
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => mapTexts(item, change)) as T;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapTexts(item, change)])) as T;
-}

@@ -1,6 +1,5 @@
 /** From controls that have passed the schema to those of a `Figure`, and what no schema can say of them. */
 
-import type { Complaint } from '../../lessons/read/check.ts';
 import {
   type Controlled,
   type FigureButton,
@@ -9,10 +8,11 @@ import {
   isPlayable,
 } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import { type Parsed, stringsIn } from '../../model/figures/parsed.ts';
+import type { Parsed } from '../../model/figures/parsed.ts';
 import { namespaceFlagOf } from '../../model/protocol/command-line.ts';
-import type { Step } from '../../model/steps/steps.ts';
+import { type Step, variablesIn } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
+import type { Complaint } from '../../runs/schema/check.ts';
 import { without } from '../files.ts';
 import { type Fields, listed } from '../spellers.ts';
 import { TEXT } from '../text.ts';
@@ -104,8 +104,8 @@ function* ofSlider(figure: Figure, slider: FigureSlider, manifests: Parsed): Gen
   yield* ofFields(figure, path, [field ?? [], rest ?? []].flat());
   if (!(from < to && start >= from && start <= to)) yield [path, TEXT.sliderRange];
   const variables = [...variablesOf(figure, slider), ...(run ? ['value'] : [])];
-  const uses = stringsIn(run ?? [{ ...figure, text: '', files: {} }, manifests.documents]);
-  if (!field && !variables.some((variable) => uses.some((text) => text.includes(`$${variable}`))))
+  const uses = variablesIn(run ?? [{ ...figure, text: '', files: {} }, manifests.documents]);
+  if (!field && !variables.some((variable) => uses.some((use) => use.startsWith(variable))))
     yield [path, variables.includes('value') ? TEXT.unusedSlider : TEXT.controls.needsName];
 }
 

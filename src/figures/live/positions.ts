@@ -9,7 +9,7 @@ import { valuesOfFlag } from '../../model/figures/parsed.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { isAimedAt } from '../../runs/steps/performer.ts';
 import { kindNamed } from '../../scene/figure/kinds.ts';
-import { parseSteps } from '../parse.ts';
+import { parseStep } from '../parse.ts';
 
 /** Undefined where the cluster does not tell. */
 export const positionOf = (setting: Setting, cluster: SimulatedCluster): number | undefined =>
@@ -22,7 +22,7 @@ const changesIn = (steps: readonly Step[] = []): Step[] =>
 function replicasOf({ run, name: variable = 'value' }: FigureSlider, cluster: SimulatedCluster): number | undefined {
   const [command, other] = changesIn(run);
   if (command === undefined || other !== undefined) return undefined;
-  const [{ kubectl } = {}, second] = parseSteps([command]).commands;
+  const [{ kubectl } = {}, second] = parseStep(command).commands;
   if (kubectl?.verb !== 'scale' || second !== undefined) return undefined;
   const { namespace = 'default', args } = kubectl;
   const [replicas = ''] = valuesOfFlag(args, '--replicas');

@@ -4,9 +4,10 @@ import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files, Step } from '../../model/steps/steps.ts';
 import { refusalOf } from '../../runs/history/playhead.ts';
 import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
+import { errorAt } from '../../runs/steps/typed-commands.ts';
 import { TERMINAL, type Watch } from '../../runs/steps/watch.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
-import { errorAt, TERMINALS } from '../commands.ts';
+import { TERMINALS } from '../commands.ts';
 import { TEXT } from '../text.ts';
 
 /** By then the shell has read what was typed. */

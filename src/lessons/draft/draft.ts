@@ -2,6 +2,7 @@
 
 import { type ClusterOptions, createCluster, Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
+import { stringsIn } from '../../model/api/unvalidated.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { PrintedLine } from '../../model/steps/printed-lines.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
@@ -62,10 +63,10 @@ function* withEarlyDraft(run: RunToDraft): Generator<DraftProgress, Draft> {
 
 /** Plain commands play with any seed. Faults and generated names may meet another cluster. */
 function dependsOnSeed(run: RunToDraft, done: Done): boolean {
-  const text = JSON.stringify(done.map((one) => ('line' in one ? { ...one, ran: undefined } : one)));
+  const texts = stringsIn(done.map((one) => ('line' in one ? { ...one, ran: undefined } : one)));
   return (
     done.some((one) => 'act' in one && !SAME_WITH_ANY_SEED.includes(one.act.act)) ||
-    [...findingsOf(run.choices).keys()].some((name) => text.includes(name))
+    [...findingsOf(run.choices).keys()].some((name) => texts.some((text) => text.includes(name)))
   );
 }
 

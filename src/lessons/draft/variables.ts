@@ -1,5 +1,6 @@
 /** A lesson that is made of a run refers to generated names by variables, so that it works with any seed. */
 
+import { mapTexts, stringsIn } from '../../model/api/unvalidated.ts';
 import type { SavedChoices } from '../../model/protocol/choices.ts';
 import { objectOfChoice } from '../../model/runs/run.ts';
 import type { Finding, Step } from '../../model/steps/steps.ts';
@@ -30,13 +31,13 @@ export function withVariables(
   known: Map<string, string>,
 ): Pick<Stop, 'let' | 'do'> {
   const findings: Record<string, Finding> = {};
-  let text = JSON.stringify(steps);
+  let written = steps;
   for (const [name, finding] of generated) {
-    if (!text.includes(name)) continue;
+    if (!stringsIn(written).some((text) => text.includes(name))) continue;
     const variable = known.get(name) ?? `${finding.pods === undefined ? 'object' : 'pod'}${known.size + 1}`;
     if (!known.has(name)) findings[variable] = finding;
     known.set(name, variable);
-    text = text.replaceAll(name, () => `$${variable}`);
+    written = mapTexts(written, (text) => text.replaceAll(name, () => `$${variable}`));
   }
-  return { ...(Object.keys(findings).length > 0 && { let: findings }), do: JSON.parse(text) };
+  return { ...(Object.keys(findings).length > 0 && { let: findings }), do: written };
 }

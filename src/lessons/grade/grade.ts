@@ -4,6 +4,7 @@
  */
 
 import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../../engine/cluster.ts';
+import { stringsIn } from '../../model/api/unvalidated.ts';
 import { writeFileAct } from '../../model/laptop.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
@@ -24,7 +25,6 @@ import {
 } from '../format/homework.ts';
 import type { Lesson, Stop } from '../format/lesson.ts';
 import { solutionsOf, studentFilesOf } from '../format/named-files.ts';
-import { textsIn } from '../format/references.ts';
 import { editedIn, filesAt } from '../format/stop-files.ts';
 import type { TaskMark } from '../format/tasks.ts';
 import { variablesOf } from '../format/variation.ts';
@@ -128,7 +128,7 @@ function replayOf(
 
 /** The generated names in the student's commands that the replay has given to nothing. */
 function namesNotMade(cluster: SimulatedCluster, { names, stops }: HandIn): string[] {
-  const typed = textsIn(stops).join('\n');
+  const typed = stringsIn(stops).join('\n');
   const made = new Set<string>();
   for (let choice = cluster.kernel.choices.last; choice; choice = choice.previous) made.add(choice.key);
   return Object.entries(names)

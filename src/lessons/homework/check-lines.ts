@@ -1,6 +1,7 @@
 /** Puts into words what a task expects and what was found, for the feedback sheet and for the teacher. */
 
 import type { Condition, Range, Where } from '../../model/steps/conditions.ts';
+import { asWritten } from '../../model/text/as-written.ts';
 import type { Check } from '../format/calls.ts';
 import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
 import { fieldWordsOf } from './field-words.ts';
@@ -32,13 +33,6 @@ function fieldInWords(path: string): string {
 /** `Deployment/web` and `Service/default/web` without their slashes. */
 const inWords = (object = ''): string => object.replace(/^([A-Z]\w*)\/(default\/)?/, '$1 ');
 const yesOrNo = (isYes: boolean): string => (isYes ? WORDS.yes : WORDS.no);
-
-const asWritten = (value: unknown): string =>
-  typeof value === 'object'
-    ? JSON.stringify(value)
-        .replace(/"([:,])|([,])/g, '$1$2 ')
-        .replaceAll('"', '')
-    : String(value);
 
 export function lineOf({ condition, field, wanted, isMet, count, instead, failure }: Check): CheckLine {
   if (failure) return { isMet, subject: ATTEMPT.whole, expected: WORDS.yes, found: textOfFailure(failure) };

@@ -1,9 +1,9 @@
 /** Finds hand-ins that have more in common than two students' own work would. */
 
+import { stringsIn } from '../../model/api/unvalidated.ts';
 import { filled } from '../../model/steps/steps.ts';
 import type { HandIn } from '../format/homework.ts';
 import type { Lesson } from '../format/lesson.ts';
-import { textsIn } from '../format/references.ts';
 import { variablesOf } from '../format/variation.ts';
 
 export type Likeness = 'sameKeys' | 'sameTimes' | 'sameSeed' | 'sameCommands';
@@ -29,7 +29,7 @@ const keyOf = (command: string): string =>
     .join(' ');
 
 function commandsOf(lesson: Lesson, { stops, seed }: HandIn): Set<string> {
-  const texts = filled(textsIn(lesson.stops), variablesOf(lesson, seed));
+  const texts = filled(stringsIn(lesson.stops), variablesOf(lesson, seed));
   const given = new Set(texts.flatMap((text) => text.split(/[`\n]/)).map(keyOf));
   const lines = stops
     .flatMap(({ inputs = [] }) => inputs)

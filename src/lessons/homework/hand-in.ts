@@ -1,5 +1,6 @@
 /** Writes and reads the file that a student hands in. */
 
+import { stringsIn } from '../../model/api/unvalidated.ts';
 import { HIDDEN_TERMINAL } from '../../model/laptop.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { SavedChoices } from '../../model/protocol/choices.ts';
@@ -16,7 +17,6 @@ import {
   TOUCHES,
 } from '../format/homework.ts';
 import { MARKING_RULES } from '../format/lesson.ts';
-import { textsIn } from '../format/references.ts';
 import { TEXT } from './homework-text.ts';
 
 export const MAX_HAND_IN_BYTES = 8_000_000;
@@ -46,7 +46,7 @@ export function handInOf(
     const inputs = run.inputs.filter(isOwn).flatMap((one) => inputOf(one, one.at - at) ?? []);
     return { ...(stop.question && { answer: answers[i], answerText }), ms: end - at, inputs };
   });
-  const typed = textsIn(stops).join('\n');
+  const typed = stringsIn(stops).join('\n');
   const names = namesIn(run.choices, (suffix) => typed.includes(suffix));
   const seed = run.options.seed ?? 1;
   return { format: 'orrery-hand-in', version: 1, rules: MARKING_RULES, student, ...more, of, seed, stops, names };

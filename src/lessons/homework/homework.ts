@@ -1,10 +1,9 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 
-import type { Files, Names, Step } from '../../model/steps/steps.ts';
+import { type Files, type Names, type Step, variablesIn } from '../../model/steps/steps.ts';
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../format/homework.ts';
 import type { Goal, Lesson, Question, Stop, Task } from '../format/lesson.ts';
 import { filesHandedOutAt, filesOfSteps, ownStepsOf, solutionsOf, studentFilesOf } from '../format/named-files.ts';
-import { variablesIn } from '../format/references.ts';
 import { editedIn } from '../format/stop-files.ts';
 import { hashOf } from '../format/variation.ts';
 

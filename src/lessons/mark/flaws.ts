@@ -3,14 +3,13 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition } from '../../model/steps/conditions.ts';
-import { leavesOf, pathsIn } from '../../model/steps/conditions.ts';
+import { stringsIn } from '../../model/api/unvalidated.ts';
+import { type Condition, leavesOf, pathsIn } from '../../model/steps/conditions.ts';
 import { appsOf, inEffect, podsBehind } from '../../runs/steps/counting.ts';
 import { fieldAt, valuesAt } from '../../runs/steps/fields.ts';
 import { inKeyOrder } from '../../runs/steps/own-objects.ts';
 import { startTrialPod } from '../../runs/steps/trial-pod.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
-import { textsIn } from '../format/references.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
 
 /** Controllers give these labels another value in each revision of a pod template. */
@@ -51,7 +50,7 @@ const versionIn = (cluster: SimulatedCluster, { kind, metadata }: KubernetesObje
 
 /** A condition may also read a field with a command, or look for it in a file. */
 const readsField = ({ where, succeeds, contains }: Condition, field: string): boolean =>
-  [...pathsIn(where), ...textsIn([where, succeeds, contains])].some((text) => text.includes(field));
+  [...pathsIn(where), ...stringsIn([where, succeeds, contains])].some((text) => text.includes(field));
 
 function selectsRevision(object: KubernetesObject | undefined): boolean {
   const selectors = SELECTORS.flatMap((path) => valuesAt(object, ['spec', ...path.split('.')]));

@@ -1,8 +1,7 @@
 /** Whether the reader has fixed the cluster, and what would have shown the cause. Neither changes the cluster. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Conditions } from '../../model/steps/conditions.ts';
-import { isTriedInCopy } from '../../model/steps/conditions.ts';
+import { type Conditions, isTriedInCopy } from '../../model/steps/conditions.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
 import { runInCopy } from '../../runs/steps/probes.ts';

@@ -2,8 +2,8 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import type { Condition } from '../../model/steps/conditions.ts';
-import { hasMeasure, leavesOf } from '../../model/steps/conditions.ts';
+import { stringsIn } from '../../model/api/unvalidated.ts';
+import { type Condition, hasMeasure, leavesOf } from '../../model/steps/conditions.ts';
 import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
@@ -11,7 +11,6 @@ import { ownObjectsOf } from '../../runs/steps/own-objects.ts';
 import { changingLinesSince, commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
 import type { Exercise } from '../format/exercises.ts';
-import { textsIn } from '../format/references.ts';
 import { conditionsOf } from './invariants.ts';
 
 /** What a goal without `until` asks for. */
@@ -76,7 +75,7 @@ export function podsConcerned(
   const typed = wordsIn(lines.join(' '));
   // The lesson's users would stop with the pod that they call from. A pod's own calls go on in its replacement.
   const senders = cluster.users().flatMap(({ spec, isScript }) => (isScript || spec.fromWorkload ? [] : [spec.from]));
-  const named = wordsIn(textsIn([conditions, senders]).join(' '));
+  const named = wordsIn(stringsIn([conditions, senders]).join(' '));
   const addresses = addressesWrittenIn(cluster);
   const before = new Map(podsOf(start, 'all', { namespace: '*' }).map((pod) => [nameOf(pod), pod]));
   const standsInForApp = ({ metadata: { labels = {}, namespace } }: Pod): boolean =>
@@ -104,7 +103,7 @@ export function podsConcerned(
 /** The IP addresses in settings, templates, policies and endpoints that were written by hand. */
 function addressesWrittenIn(cluster: SimulatedCluster): Set<string | undefined> {
   const objects = [...ownObjectsOf(cluster, ['NetworkPolicy', 'EndpointSlice']).values()];
-  const written = textsIn(
+  const written = stringsIn(
     objects.map((object) => ({ ...object, metadata: object.metadata.labels, status: undefined })),
   );
   return new Set(written.flatMap((text) => text.match(/\d+(\.\d+){3}/g) ?? []));

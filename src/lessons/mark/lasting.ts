@@ -3,8 +3,7 @@
 import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
-import type { Condition } from '../../model/steps/conditions.ts';
-import { isTriedInCopy } from '../../model/steps/conditions.ts';
+import { type Condition, isTriedInCopy } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { seemsToChange } from '../../model/steps/typed-line.ts';

@@ -1,7 +1,6 @@
 /** Notices a task that is done before the one that it has to follow. */
 
-import type { Condition } from '../../model/steps/conditions.ts';
-import { isTriedInCopy, leavesOf } from '../../model/steps/conditions.ts';
+import { type Condition, isTriedInCopy, leavesOf } from '../../model/steps/conditions.ts';
 import { podsOf } from '../../runs/steps/counting.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';

@@ -1,7 +1,7 @@
 /** Proves that what a stop's sentences depend on is true in the lesson's own run. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { filled } from '../../model/steps/steps.ts';
-import { textOf } from '../../runs/steps/performer.ts';
+import { asWritten } from '../../model/text/as-written.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
 import { liveNamesOf } from '../play/stops.ts';
@@ -14,7 +14,7 @@ export function checkSentences(cluster: SimulatedCluster, stopData: StopData): (
   const flawsAt = (field: 'introIf' | 'sayIf', watch: Watch): [string, string][] => {
     const unmet = watch.unmet(filled(stop[field], names));
     return unmet
-      ? [[field, `${textOf(unmet)} is not true in the lesson's own run: the count is ${watch.count(unmet)}.`]]
+      ? [[field, `${asWritten(unmet)} is not true in the lesson's own run: the count is ${watch.count(unmet)}.`]]
       : [];
   };
   return () => {

@@ -2,10 +2,10 @@ import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
 import type { Step } from '../../model/steps/steps.ts';
+import { RAW_ACTS } from '../../runs/schema/raw-acts.ts';
+import { SHORT_ACTIONS } from '../../runs/schema/short-actions.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { readLesson } from './read.ts';
-import { RAW_ACTS } from './schema/raw-acts.ts';
-import { SHORT_ACTIONS } from './schema/short-actions.ts';
 
 const read = (action: string) =>
   readLesson(`lesson: 2\ntitle: x\nfiles: { web.yaml: '' }\nstops:\n  - name: a\n    prepare:\n      - ${action}`);

@@ -1,5 +1,5 @@
 import { keysAtEnd } from '../../model/text/yaml-keys.ts';
-import { fieldOf, formOf, type Schema } from './schema/forms.ts';
+import { fieldOf, formOf, type Schema } from '../../runs/schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 
 export interface Offer {

@@ -1,39 +1,25 @@
 import { readYaml } from '../../engine/api/read-yaml.ts';
-import { lineOfField } from '../../engine/api/yaml.ts';
 import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
-import { checkOptions } from '../../engine/setup/options.ts';
 import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
 import { upgradedFile } from '../../released/lessons/upgrade.ts';
-import type { Question } from '../format/lesson.ts';
+import { type Complaint, complaintsOf } from '../../runs/schema/check.ts';
+import { typeOf } from '../../runs/schema/forms.ts';
+import { type Mistake, mistakeAt, mistakesIn, notYaml, ofCluster, spelledOut } from '../../runs/schema/read.ts';
+import { TEXT } from '../../runs/schema/text.ts';
 import {
   type Control,
   type Lesson,
   MAX_LESSON_BYTES,
   type Outage,
+  type Question,
   type Stop,
   type Variation,
 } from '../format/lesson.ts';
 import { MISCONCEPTIONS } from '../format/misconceptions.ts';
 import { variablesOf } from '../format/variation.ts';
-import { type Complaint, complaintsOf } from './check.ts';
-import { VERSION } from './schema/actions.ts';
-import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
-import { longFormOf } from './schema/short-actions.ts';
 import { withMarking } from './strict-marking.ts';
-import { TEXT } from './text.ts';
-
-const MOST_MISTAKES = 12;
-
-export interface Mistake {
-  /** From 1. */
-  readonly line: number;
-  /** Where, what, and what would be right. */
-  readonly message: string;
-  /** The same without the line. */
-  readonly what: string;
-}
 
 export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly Mistake[] };
 
@@ -41,8 +27,7 @@ export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly M
 export function readLesson(text: string, examples: Files = {}): Read {
   if (text.length > MAX_LESSON_BYTES) return wrong(1, TEXT.tooLong(MAX_LESSON_BYTES));
   const { documents, mistake } = readYaml(text);
-  if (mistake !== undefined)
-    return { mistakes: [mistakeAt(mistake.line, TEXT.notYaml(mistake.cause, mistake.isCertain === true))] };
+  if (mistake !== undefined) return { mistakes: [notYaml(mistake)] };
   const [document, second] = documents;
   const lesson = document?.value as Lesson;
   if (document === undefined || typeOf(lesson) !== 'object' || !(lesson.lesson ?? lesson.stops))
@@ -52,45 +37,10 @@ export function readLesson(text: string, examples: Files = {}): Read {
   const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
   if (complaints.length === 0) return { lesson: withMarking(upgradedFile(whole)) };
-  return {
-    mistakes: complaints.slice(0, MOST_MISTAKES).map(([path, what]) => mistakeAt(lineOfField(document, path), what)),
-  };
+  return { mistakes: mistakesIn(document, complaints) };
 }
-
-/** Reads another kind of file that describes a cluster, such as a lab's settings. `name` stands for the file in a message. */
-export function readAgainst<Value extends Pick<Lesson, 'cluster'>>(
-  text: string,
-  schema: Schema,
-  name: string,
-): { readonly value: Value } | { readonly mistakes: readonly Mistake[] } {
-  const { documents, mistake } = readYaml(text);
-  if (mistake !== undefined)
-    return { mistakes: [mistakeAt(mistake.line, TEXT.notYaml(mistake.cause, mistake.isCertain === true))] };
-  const given = documents[0]?.value ?? null;
-  const ofForm = [...complaintsOf(given, schema, '', name)];
-  const value = (ofForm.length > 0 ? {} : spelledOut(given, schema)) as Value;
-  const mistakes = [...ofForm, ...ofCluster(value.cluster)].map(([path, what]) => mistakeAt(lineIn(text, path), what));
-  return mistakes.length === 0 ? { value } : { mistakes: mistakes.slice(0, MOST_MISTAKES) };
-}
-
-/** The line of a lesson's text in which a field such as `stops[2].until` stands. */
-export const lineIn = (text: string, path: string): number => lineOfField({ value: null, line: 1, text }, path);
 
 const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, message, what: message }] });
-
-const mistakeAt = (line: number, what: string): Mistake => ({ line, message: TEXT.at(line, what), what });
-
-/** A valid value, with the long form of each action in it, and each version as a text. */
-export function spelledOut(value: unknown, schema: Schema | undefined): unknown {
-  if (schema?.title === 'action') return longFormOf(value);
-  if (schema === VERSION) return String(value);
-  const form = schema && formOf(schema, typeOf(value));
-  if (form?.items) return (value as unknown[]).map((item) => spelledOut(item, form.items));
-  if (form?.properties === undefined) return value;
-  return Object.fromEntries(
-    Object.entries(value as object).map(([name, field]) => [name, spelledOut(field, fieldOf(form, name))]),
-  );
-}
 
 function withExamples(lesson: Lesson, examples: Files): Lesson {
   const applied = lesson.stops
@@ -128,14 +78,6 @@ function* ofSense({ stops, cluster, files = {}, vary = {} }: Lesson): Generator<
   for (const name of Object.keys(files)) if (!isFileName(name)) yield [`files[${name}]`, TEXT.fileName(name)];
   for (const [i, stop] of stops.entries())
     for (const [path, what] of ofStop(filled(stop, variablesOf({ vary })), files)) yield [`stops[${i}].${path}`, what];
-}
-
-function* ofCluster(cluster: Lesson['cluster'] = {}): Generator<Complaint> {
-  try {
-    checkOptions(cluster);
-  } catch (error) {
-    yield ['cluster', `${(error as Error).message}.`];
-  }
 }
 
 function* ofVariation(name: string, values: Variation): Generator<Complaint> {

@@ -2,8 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition } from '../../model/steps/conditions.ts';
-import { pathsIn } from '../../model/steps/conditions.ts';
+import { type Condition, pathsIn } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
 import { hasFields, valuesAt } from '../../runs/steps/fields.ts';

@@ -1,17 +1,17 @@
 /** Plays a lesson as a doubtful, a lazy and a careless student would, and finds what is untrue or unfair in it. */
 
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Condition, Conditions } from '../../model/steps/conditions.ts';
-import { leavesOf } from '../../model/steps/conditions.ts';
+import { stringsIn } from '../../model/api/unvalidated.ts';
+import { type Condition, type Conditions, leavesOf } from '../../model/steps/conditions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
-import { type Files, filled, type Step } from '../../model/steps/steps.ts';
+import { type Files, filled, type Step, variablesIn } from '../../model/steps/steps.ts';
+import { asWritten } from '../../model/text/as-written.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { type StepHost, stepHostOf, textOf } from '../../runs/steps/performer.ts';
+import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Doubt, Review, StopData, TeachingCalls, WrongWork } from '../format/calls.ts';
 import type { Stop, Task } from '../format/lesson.ts';
 import { studentFilesOf } from '../format/named-files.ts';
-import { textsIn, variablesIn } from '../format/references.ts';
 import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
 import { streakOf } from '../mark/goals.ts';
@@ -169,7 +169,7 @@ function ofLasting({ question }: Stop, cluster: SimulatedCluster, start: Simulat
   later.advanceTo(later.now + MINUTE_MS);
   const unmet = new Watch(later, start).unmet(lasting);
   return unmet
-    ? [{ kind: 'passing', path: `question.answers[${index}].happens`, about: text, part: textOf(unmet) }]
+    ? [{ kind: 'passing', path: `question.answers[${index}].happens`, about: text, part: asWritten(unmet) }]
     : [];
 }
 
@@ -201,7 +201,7 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   if (node) return [{ kind: 'cordoned', ...at, part: node }];
   if (needless !== undefined) return [{ kind: 'partial', ...at, part: nameOf(needless) }];
   const early = task.afterPrevious ? undefined : heldOnlyIn(task, new Watch(start), new Watch(cluster, start), task);
-  return early ? [{ kind: 'out-of-order', ...at, part: textOf(early) }] : [];
+  return early ? [{ kind: 'out-of-order', ...at, part: asWritten(early) }] : [];
 }
 
 /** Tries a task with other values than it names, by pretending, by removing what it is about, and with work that misses its purpose. */
@@ -274,7 +274,7 @@ function ofWrongWork(
     });
   const at = { path: `tasks[${index}].until`, about: task.text };
   if (caught.size === 0 && repeated.length === 0)
-    return passesDryRun && !textsIn(task.solution).some((line) => line.includes('--dry-run'))
+    return passesDryRun && !stringsIn(task.solution).some((line) => line.includes('--dry-run'))
       ? [{ kind: 'dry-run', ...at }]
       : [];
   const added = [...caught.values()].flatMap(({ condition }) => condition);
@@ -284,7 +284,7 @@ function ofWrongWork(
     : [];
   const tighter = tighterOf(written, [...added, ...fixes.flatMap(({ until }) => until)], reviewed);
   const passedBy = [...caught.values(), ...fixes].map(({ work }) => work);
-  const part = repeated[0] && textOf(repeated[0]);
+  const part = repeated[0] && asWritten(repeated[0]);
   return [{ kind: 'wrong-work', ...at, part, passedBy, tighter, additions: additionsFor(fixes, reviewed) }];
 }
 
@@ -314,7 +314,7 @@ function ofSkipping(lazy: StepHost, stopData: StopData, diligent: SimulatedClust
   return tasks.flatMap((task, i): Found[] => {
     const part = heldOnlyIn(filled(task, own), new Watch(lazy.cluster), new Watch(diligent), filled(task, names));
     const at = { path: `tasks[${i}].until`, about: task.text };
-    if (part && !task.afterPrevious) return [{ kind: 'skipped', ...at, part: textOf(part) }];
+    if (part && !task.afterPrevious) return [{ kind: 'skipped', ...at, part: asWritten(part) }];
     const unnamed = unnamedWorkIn(filled(task, names), filled(intro, names), diligent, lazy.cluster);
     return unnamed === undefined ? [] : [{ kind: 'dependent', ...at, part: unnamed }];
   });

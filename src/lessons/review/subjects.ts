@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Conditions } from '../../model/steps/conditions.ts';
-import { leavesOf } from '../../model/steps/conditions.ts';
+import { type Conditions, leavesOf } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
+import { asWritten } from '../../model/text/as-written.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 
 export function textsOf(step: Step): string[] {
@@ -13,7 +13,7 @@ export function textsOf(step: Step): string[] {
 export function nameOf(step: Step): string {
   if (typeof step === 'string') return step.split('\n')[0] ?? '';
   if ('write' in step) return `write: ${Object.keys(step.write).join(', ')}`;
-  return JSON.stringify(step).replaceAll('"', '').slice(0, 80);
+  return asWritten(step).slice(0, 80);
 }
 
 /** The steps on one line, without the middle of a long manifest. */

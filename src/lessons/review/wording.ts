@@ -2,6 +2,7 @@
  * The only place that reads the sentences of a lesson in today's format. The review uses it to choose which wrong work
  * to try, and which fields and conditions to suggest to the author. No mark may depend on it.
  */
+import { scalarsIn } from '../../model/api/unvalidated.ts';
 import { namesFile } from '../../model/steps/names-file.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import type { Task } from '../format/lesson.ts';
@@ -48,12 +49,6 @@ export const fileNamedIn = (files: Files, { text }: Task, intro = ''): string | 
 /** Numbers, and names such as `nginx:1.27` or `kind-worker2`. */
 const valuesIn = (text: string): string[] => text.match(/\w([\w.:-]*\w)?/g) ?? [];
 const isNumber = (value: string): boolean => /^\d+$/.test(value);
-
-/** The names of all fields, and their values. */
-const scalarsIn = (value: unknown): unknown[] => {
-  if (typeof value !== 'object' || value === null) return [value];
-  return (Array.isArray(value) ? value : Object.entries(value)).flatMap(scalarsIn);
-};
 
 /** Two numbers, or two names that differ only in their digits. */
 const areAlike = (one: string, other: string): boolean => one.replace(/[\d.]/g, '') === other.replace(/[\d.]/g, '');

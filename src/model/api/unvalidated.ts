@@ -25,11 +25,29 @@ export function stringsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
 }
 
+/** The names of all fields in a value and all that has no fields, in the order in which they are written. */
+export function scalarsIn(value: unknown): unknown[] {
+  if (typeof value !== 'object' || value === null) return [value];
+  return (Array.isArray(value) ? value : Object.entries(value)).flatMap(scalarsIn);
+}
+
+/** A copy of plain data, in which every text has been changed. The names of fields stay. */
+export function mapTexts<T>(value: T, change: (text: string) => string): T {
+  if (typeof value === 'string') return change(value) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => mapTexts(item, change)) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapTexts(item, change)])) as T;
+}
+
 /** Every set of fields in a value, at any depth, including the value itself. */
 export function nestedFieldsOf(value: unknown): Fields[] {
   if (Array.isArray(value)) return value.flatMap(nestedFieldsOf);
   return isFields(value) ? [value, ...Object.values(value).flatMap(nestedFieldsOf)] : [];
 }
+
+/** The values of all fields of this name, at any depth. */
+export const valuesOfField = (value: unknown, name: string): unknown[] =>
+  nestedFieldsOf(value).flatMap((fields) => (Object.hasOwn(fields, name) ? [fields[name]] : []));
 
 /** Whether an object was read from a cluster. Only an API server sets these fields. */
 export const isDumped = ({ metadata }: KubernetesObject): boolean => Boolean(metadata.uid || metadata.resourceVersion);

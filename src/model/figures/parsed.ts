@@ -41,22 +41,6 @@ export function valuesOfFlag(words: readonly string[], ...names: string[]): stri
   });
 }
 
-/** The values of all fields of this name, at any depth. */
-export function valuesOfField(data: unknown, name: string): unknown[] {
-  if (typeof data !== 'object' || data === null) return [];
-  return Object.entries(data).flatMap(([key, value]) => [
-    ...(key === name ? [value] : []),
-    ...valuesOfField(value, name),
-  ]);
-}
-
-/** All texts in some data, with the names of its fields. */
-export function stringsIn(data: unknown): string[] {
-  if (typeof data === 'string') return [data];
-  if (Array.isArray(data)) return data.flatMap(stringsIn);
-  return typeof data === 'object' && data !== null ? Object.entries(data).flatMap(stringsIn) : [];
-}
-
 /** With the items of a List. */
 export const objectsOf = ({ documents }: Parsed): Partial<KubernetesObject>[] =>
   documents.flatMap((document) => Object(document).items ?? [document]).map((one) => Object(one));

@@ -1,5 +1,6 @@
 /** The steps that lessons, figures, labs and imports take in a cluster, and the names that they fill in. */
 
+import { scalarsIn } from '../api/unvalidated.ts';
 import type { Act } from '../protocol/act.ts';
 import type { Fault } from '../state/faults.ts';
 import type { UsersSpec } from '../views/users.ts';
@@ -54,3 +55,7 @@ export function filled<T>(value: T, names: Names): T {
     Object.hasOwn(names, name) ? String(names[name]) : all,
   ) as T;
 }
+
+/** The names of the variables that `filled` would look up in a value, in their order. */
+export const variablesIn = (value: unknown): string[] =>
+  scalarsIn(value).flatMap((scalar) => String(scalar).match(/(?<=\$)\w+/g) ?? []);

@@ -3,10 +3,11 @@
  * text does not say when it was written. So a figure that may be that old goes without them wherever they could change
  * the outcome of what its author has scripted.
  */
+import { scalarsIn } from '../../model/api/unvalidated.ts';
 import { allSteps, awaitedBy, sendsUsers, sleepMsOf } from '../../model/figures/actions.ts';
 import { isPlayable } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import { hasKind, kubectlCalls, type Parsed, stringsIn, wordsOf } from '../../model/figures/parsed.ts';
+import { hasKind, kubectlCalls, type Parsed, wordsOf } from '../../model/figures/parsed.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { isIdea } from '../../model/view-addresses.ts';
 
@@ -38,9 +39,9 @@ function couldNotice(figure: Figure, { manifests, actions }: Source): boolean {
   const steps = allSteps(figure);
   if (steps.length === 0 && figure.until === undefined) return false;
   const conditions = [...awaitedBy(figure), ...(figure.counter ? [figure.counter] : [])];
-  const scripted = [...wordsOf(actions), ...stringsIn([actions.documents, conditions])];
+  const scripted = [...wordsOf(actions), ...scalarsIn([actions.documents, conditions]).map(String)];
   const countsRequests = conditions.some(({ requests }) => requests !== undefined);
-  const senders = countsRequests ? [...scripted, ...stringsIn(manifests.documents)] : scripted;
+  const senders = countsRequests ? [...scripted, ...scalarsIn(manifests.documents).map(String)] : scripted;
   return (
     [manifests, actions].some((one) => hasKind(one, 'HorizontalPodAutoscaler')) ||
     kubectlCalls(actions, 'autoscale').length > 0 ||

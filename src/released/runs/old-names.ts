@@ -4,7 +4,9 @@
  * the same prefix, the one that was created after about as many draws is its counterpart. UIDs, cluster IPs and node
  * ports are found in the same way.
  */
-import { mapTexts, type SimulatedCluster } from '../../engine/cluster.ts';
+
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { mapTexts } from '../../model/api/unvalidated.ts';
 import { objectOfChoice } from '../../model/runs/run.ts';
 import { type Estimate, OldServer } from './old-estimates.ts';
 

@@ -1,3 +1,7 @@
+/**
+ * Whether a typed line has failed. Saved runs store the answer and a replay is compared with it, so this goes by what
+ * the terminal has shown. The shell's record also has the errors that were sent elsewhere, and would give other answers.
+ */
 import { failedCommands, type SimulatedCluster } from '../../engine/cluster.ts';
 
 /** How kubectl begins an error. It counts even when a later command of the same line succeeds. */

@@ -14,6 +14,7 @@ import type { Conditions } from '../../model/steps/conditions.ts';
 import { namesFile } from '../../model/steps/names-file.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import type { Files, Step } from '../../model/steps/steps.ts';
+import { asWritten } from '../../model/text/as-written.ts';
 import type { UsersSpec } from '../../model/views/users.ts';
 import { refusalOf } from '../history/playhead.ts';
 import { whyNone } from './counting.ts';
@@ -63,10 +64,6 @@ export function stepHostOf(cluster: SimulatedCluster): StepHost {
     },
   };
 }
-
-/** A condition as its author has written it. */
-export const textOf = (condition: Conditions): string =>
-  JSON.stringify(condition).replaceAll('"', '').replace(/[:,]/g, '$& ');
 
 /** Does a lesson's acts, and waits for its conditions. Throws a `SetbackError` for what is refused or never happens. */
 export class Performer {
@@ -127,7 +124,7 @@ export class Performer {
     return new SetbackError({
       why: 'never',
       path,
-      what: textOf(unmet),
+      what: asWritten(unmet),
       found: watch.count(unmet),
       instead: whyNone(watch.cluster, unmet),
     });

@@ -1,7 +1,7 @@
 /** What was typed at the terminals, and what they have printed, as it is read from their screens and the shell's record. */
 
 import { ranLinesIn, type SimulatedCluster } from '../../engine/cluster.ts';
-import { hasWritten, type RanLine } from '../../model/protocol/ran-line.ts';
+import { hasWritten, type RanLine, summaryOf } from '../../model/protocol/ran-line.ts';
 import { isDryRunLine } from '../../model/steps/printed-lines.ts';
 
 /** How many characters each terminal had shown. */
@@ -77,3 +77,11 @@ export const outputSince = (cluster: SimulatedCluster, lengths: TerminalLengths,
 /** Whether a line of output has a text. If `isStrict`, what a dry run would do counts only if the text is about that. */
 export const printsText = (line: string, wanted: string, isStrict = false): boolean =>
   line.includes(wanted) && (!isStrict || !isDryRunLine(line) || wanted.includes('dry run'));
+
+/** The line that says why the last command at a terminal has failed. */
+export function errorAt(cluster: SimulatedCluster, terminal: string): string | undefined {
+  const line = ranLinesIn(cluster.kernel, terminal).at(-1);
+  const errors = line === undefined ? [] : summaryOf(line).errors.map(withoutEscapes);
+  // Warnings and remarks may stand before it.
+  return errors.find((one) => /error/i.test(one)) ?? errors[0];
+}

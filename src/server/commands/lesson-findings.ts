@@ -11,10 +11,11 @@ import {
   listening,
   type Observer,
 } from '../../lessons/prove/proof.ts';
-import { lineIn, readLesson } from '../../lessons/read/read.ts';
+import { readLesson } from '../../lessons/read/read.ts';
 import { reviewOf } from '../../lessons/review/review.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
+import { lineIn } from '../../runs/schema/read.ts';
 import { PictureCheck } from '../headless/lesson-pictures.ts';
 import { type Views, watchCluster } from '../headless/scene.ts';
 import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';

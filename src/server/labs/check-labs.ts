@@ -17,8 +17,8 @@ import {
   NO_SETTINGS,
   setUpFor,
 } from '../../labs/settings.ts';
-import { lineIn } from '../../lessons/read/read.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
+import { lineIn } from '../../runs/schema/read.ts';
 import { bytesAt, type Finding, reportOf, textAt } from '../commands/files.ts';
 import { blocksInHtml } from './html-blocks.ts';
 import { type Download, LabReader } from './lab-reader.ts';

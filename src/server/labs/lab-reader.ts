@@ -1,4 +1,5 @@
 /** A reader of a lab who needs no browser: they press each block's main button, and wait for what follows. */
+
 import { createCluster, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Step } from '../../labs/offers.ts';
@@ -9,7 +10,7 @@ import { HIDDEN_TERMINAL } from '../../model/laptop.ts';
 import type { Conditions } from '../../model/steps/conditions.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
-import { withoutEscapes } from '../../runs/steps/typed-commands.ts';
+import { errorAt, withoutEscapes } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 
 const PAUSE_MS = 100;
@@ -19,7 +20,6 @@ const TASK_PATIENCE_MS = 300_000;
 const DOWNLOAD_PATIENCE_MS = 30_000;
 /** A shell in a container keeps its exit codes to itself. */
 const ERROR_INSIDE = /^.*(: (command )?not found|curl: \(\d+\) .*|wget: .*)$/m;
-const ERROR = /^(error|Error|The \S+ .* is invalid|.*: (command )?not found|Orrery).*(?<!:)$/m;
 
 export interface Download {
   readonly status: number;
@@ -100,8 +100,9 @@ export class LabReader {
       .filter((line) => !line.startsWith('> '))
       .join('\n')
       .trim();
-    if (ending === 'failed') return ERROR.exec(output)?.[0] ?? (output.split('\n').at(-1) || `exit code ${status}`);
-    return isInside ? ERROR_INSIDE.exec(output)?.[0] : undefined;
+    if (isInside) return ERROR_INSIDE.exec(output)?.[0];
+    if (ending !== 'failed') return undefined;
+    return errorAt(this.#cluster, terminal) ?? (output.split('\n').at(-1) || `exit code ${status}`);
   }
 
   readOn(): void {

@@ -2,9 +2,9 @@
 import type { ConfigMap } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { mapTexts } from '../../../model/api/unvalidated.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
-import { mapTexts } from '../../api/share.ts';
 import { dnsAddress } from '../../os/network/machine-names.ts';
 import { accounts, addons } from '../../os/node/addons.ts';
 import { documentsIn, type Fields } from '../../os/node/documents.ts';

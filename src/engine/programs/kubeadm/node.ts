@@ -1,7 +1,7 @@
 /** The phases that `init`, `join` and `upgrade` share. Source: cmd/kubeadm/app/{preflight,phases} */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { mapTexts } from '../../api/share.ts';
+import { mapTexts } from '../../../model/api/unvalidated.ts';
 import type { Certificate } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
 import {

@@ -1,10 +1,7 @@
 /** What the reader does: questions, controls, goals, tasks and exams. */
 
-import { DOMAINS } from '../../format/curriculum.ts';
-import { FIGURES } from '../../format/lesson.ts';
-import { MISCONCEPTIONS } from '../../format/misconceptions.ts';
-import { CLUSTER, steps } from './actions.ts';
-import { conditions, counted, OUTCOME } from './conditions.ts';
+import { CLUSTER, steps } from '../../../runs/schema/actions.ts';
+import { conditions, counted, OUTCOME } from '../../../runs/schema/conditions.ts';
 import {
   bound,
   choice,
@@ -18,7 +15,10 @@ import {
   sentence,
   text,
   whole,
-} from './forms.ts';
+} from '../../../runs/schema/forms.ts';
+import { DOMAINS } from '../../format/curriculum.ts';
+import { FIGURES } from '../../format/lesson.ts';
+import { MISCONCEPTIONS } from '../../format/misconceptions.ts';
 import { VIEW } from './picture.ts';
 
 export const AIDS = {

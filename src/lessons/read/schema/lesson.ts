@@ -1,10 +1,7 @@
 /** A lesson and its stops. */
 
-import { DIFFICULTIES, TOPICS } from '../../format/curriculum.ts';
-import { MARKING_RULES } from '../../format/lesson.ts';
-import { acts, CLUSTER, steps } from './actions.ts';
-import { CONDITION, conditions, counted, WHERE } from './conditions.ts';
-import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, MARKING, TASK } from './exercises.ts';
+import { acts, CLUSTER, steps } from '../../../runs/schema/actions.ts';
+import { CONDITION, conditions, counted, WHERE } from '../../../runs/schema/conditions.ts';
 import {
   choice,
   either,
@@ -18,7 +15,10 @@ import {
   TEXT_OR_NUMBER,
   text,
   whole,
-} from './forms.ts';
+} from '../../../runs/schema/forms.ts';
+import { DIFFICULTIES, TOPICS } from '../../format/curriculum.ts';
+import { MARKING_RULES } from '../../format/lesson.ts';
+import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, MARKING, TASK } from './exercises.ts';
 import { OUTAGE } from './outage.ts';
 import { LAYERS, PART, PARTS, VIEW } from './picture.ts';
 

@@ -1,7 +1,7 @@
 /** An outage that the reader causes, and then tries to prevent. */
-import { steps } from './actions.ts';
-import { conditions } from './conditions.ts';
-import { fields, list, type Schema, sentence, text, whole } from './forms.ts';
+import { steps } from '../../../runs/schema/actions.ts';
+import { conditions } from '../../../runs/schema/conditions.ts';
+import { fields, list, type Schema, sentence, text, whole } from '../../../runs/schema/forms.ts';
 
 const SOURCE = fields(
   'The public post-mortem that it is modelled on.',

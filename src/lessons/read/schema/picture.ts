@@ -1,7 +1,7 @@
 /** The views and the parts of the picture that a lesson can name. */
 import { MAP_LAYERS } from '../../../model/map-layers.ts';
 import { IDEAS, VIEW_NAMES } from '../../../model/view-addresses.ts';
-import { type Schema, text } from './forms.ts';
+import { type Schema, text } from '../../../runs/schema/forms.ts';
 
 export const PARTS = [
   'kubectl',

@@ -2,7 +2,9 @@
 import { isWorkedOn } from '../../../lessons/format/homework.ts';
 import type { Assumption, Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import { translated } from '../../../lessons/format/overlay.ts';
-import { refersTo, textsIn, variablesIn } from '../../../lessons/format/references.ts';
+import { refersTo } from '../../../lessons/format/references.ts';
+import { stringsIn } from '../../../model/api/unvalidated.ts';
+import { variablesIn } from '../../../model/steps/steps.ts';
 import { foundIn, OBJECT_NAME, wordsOf } from './words.ts';
 
 /** The words for each assumption in the page's languages. A `*` stands for any letters. */
@@ -44,7 +46,7 @@ function declared(stop: Stop, names: readonly string[]): Stop {
 }
 
 function assumedBy(sentences: readonly unknown[], names: readonly string[]): Assumption[] {
-  const text = textsIn(sentences).join(' ');
+  const text = stringsIn(sentences).join(' ');
   const has = (words: string): boolean =>
     new RegExp(`(?<![\\p{L}\\d])(${words.replaceAll('*', '\\p{L}*')})(?![\\p{L}\\d])`, 'iu').test(text);
   // The word "one" is seldom a count of pods.

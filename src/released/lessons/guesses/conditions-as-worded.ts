@@ -2,8 +2,8 @@
 import { type Exercise, withExercises, withUntil } from '../../../lessons/format/exercises.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { filesOfSteps } from '../../../lessons/format/named-files.ts';
-import { textsIn } from '../../../lessons/format/references.ts';
 import { isOnTemplate } from '../../../lessons/read/strict-marking.ts';
+import { stringsIn } from '../../../model/api/unvalidated.ts';
 import type { Condition } from '../../../model/steps/conditions.ts';
 import type { Files, Step } from '../../../model/steps/steps.ts';
 
@@ -38,7 +38,7 @@ function withPort(condition: Condition, text: string, solution: readonly Step[],
 
 /** The ports that a solution gives to a Service. */
 function portsOf(service: string, solution: readonly Step[], files: Files): string[] {
-  const ports = textsIn([solution, filesOfSteps(files, solution).map((name) => files[name])])
+  const ports = stringsIn([solution, filesOfSteps(files, solution).map((name) => files[name])])
     .flatMap((text) => text.split(/^---|&&|;/m))
     .filter((text) => text.includes(service) && /\b(expose|(create|patch) (service|svc)|kind: Service)\b/.test(text))
     .flatMap((text) => [...text.matchAll(/(?:--(?:port|tcp)[= ]|\bport"?: ?)(\$?\w+)/g)].map(([, port = '']) => port));

@@ -1,15 +1,15 @@
 /** In format 1, the reader got the files whose names stood anywhere in a stop's introduction or tasks. */
 import type { Lesson, Stop, Task } from '../../../lessons/format/lesson.ts';
 import { filesOfSteps, isWord, ownStepsOf, showsAsFile, solutionsOf } from '../../../lessons/format/named-files.ts';
-import { textsIn } from '../../../lessons/format/references.ts';
 import { editedIn } from '../../../lessons/format/stop-files.ts';
+import { stringsIn } from '../../../model/api/unvalidated.ts';
 import { namesFile } from '../../../model/steps/names-file.ts';
 import type { Files } from '../../../model/steps/steps.ts';
 
 export function withFilesListed(lesson: Lesson): Lesson {
   const { stops, files = {} } = lesson;
   const namedIn = (part: unknown): string[] =>
-    Object.keys(files).filter((name) => textsIn(part).some((text) => namesFile(text, name)));
+    Object.keys(files).filter((name) => stringsIn(part).some((text) => namesFile(text, name)));
   const listed = (stop: Stop): Stop => {
     const edited = editedIn(stop);
     const given = namedIn(sentencesForWorkIn(stop))
@@ -31,7 +31,7 @@ const withFiles = <Part extends Stop | Task>(part: Part, files: readonly string[
 
 /** What a student reads at a stop with tasks or an editor. */
 export const sentencesForWorkIn = ({ intro, tasks, edit }: Stop): string[] =>
-  (tasks ?? edit) ? textsIn([intro, tasks?.map(({ text }) => text)]) : [];
+  (tasks ?? edit) ? stringsIn([intro, tasks?.map(({ text }) => text)]) : [];
 
 const NOUN_FOR_FILE = String.raw`\b(?:[Ff]ile|[Ss]cript|Datei|archivo|fichero) \x60?`;
 

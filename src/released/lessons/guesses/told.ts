@@ -1,8 +1,9 @@
 /** In format 1, the reader counted as told of whatever the sentences of a stop mentioned. */
 import type { Goal, Lesson, Marked, Stop, Task, Told } from '../../../lessons/format/lesson.ts';
 import { filesOfSteps } from '../../../lessons/format/named-files.ts';
-import { refersTo, textsIn } from '../../../lessons/format/references.ts';
+import { refersTo } from '../../../lessons/format/references.ts';
 import { fieldWordsOf } from '../../../lessons/homework/field-words.ts';
+import { stringsIn } from '../../../model/api/unvalidated.ts';
 import { type Condition, type Conditions, leavesOf } from '../../../model/steps/conditions.ts';
 import type { Files } from '../../../model/steps/steps.ts';
 import { sentencesForWorkIn } from './files.ts';
@@ -13,7 +14,7 @@ export function withTold(lesson: Lesson): Lesson {
   let context = '';
   const stops = lesson.stops.map((stop): Stop => {
     const { intro, prepare = [], tasks, goal } = stop;
-    context += ` ${textsIn([intro, prepare, tasks?.map(({ text }) => text)]).join(' ')}`;
+    context += ` ${stringsIn([intro, prepare, tasks?.map(({ text }) => text)]).join(' ')}`;
     for (const step of prepare) if (typeof step === 'object' && 'write' in step) files = { ...files, ...step.write };
     const declared = (task: Task): Task => {
       const told = toldOfTask(task, stop, files, context);

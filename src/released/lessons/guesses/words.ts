@@ -1,5 +1,5 @@
 /** How format 1 looked for names and numbers in a lesson. */
-import { textsIn } from '../../../lessons/format/references.ts';
+import { stringsIn } from '../../../model/api/unvalidated.ts';
 
 /** The numbers from 0 to 10 in the page's languages. */
 const NUMBER_WORDS = [
@@ -17,7 +17,7 @@ export const wordsOf = (text: string): string[] =>
 
 /** The first group of each match in the commands and manifests, once. */
 export const foundIn = (code: unknown, pattern: RegExp): string[] => [
-  ...new Set(textsIn(code).flatMap((text) => [...text.matchAll(pattern)].map(([, found = '']) => found))),
+  ...new Set(stringsIn(code).flatMap((text) => [...text.matchAll(pattern)].map(([, found = '']) => found))),
 ];
 
 /** A name that a manifest or a command gives to an object. */

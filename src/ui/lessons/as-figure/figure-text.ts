@@ -3,8 +3,8 @@
 import { dump, loadAll } from 'js-yaml';
 import type { ActionsOfRun } from '../../../lessons/format/calls.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { mapTexts, stringsIn, valuesOfField } from '../../../model/api/unvalidated.ts';
 import { ADD_ONS } from '../../../model/figures/figure.ts';
-import { valuesOfField } from '../../../model/figures/parsed.ts';
 import type { Finding, Step } from '../../../model/steps/steps.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import { manifestOf } from '../../../scene/figure/add-ons.ts';
@@ -64,21 +64,22 @@ const inTurn = (actions: readonly Action[]): Step[] =>
   });
 
 /** A pod's generated name is another one in the figure, so any pod of the same workload takes its place. */
-function withoutGeneratedNames(text: string, pods: ActionsOfRun['pods']): [string, Record<string, Finding>] {
+function withoutGeneratedNames(fields: object, pods: ActionsOfRun['pods']): [object, Record<string, Finding>] {
   const names: Record<string, Finding> = {};
-  let rest = text;
-  for (const { name, namespace } of pods.filter((pod) => text.includes(pod.name))) {
+  let rest = fields;
+  for (const { name, namespace } of pods) {
     const app = name.replace(/(-[b-df-hj-np-tv-z2-9]{6,10})?-\w{5}$/, '');
     const variable = `pod${Object.keys(names).length + 1}`;
-    rest = rest.replaceAll(`"from":"Pod/${namespace}/${name}"`, `"from":"${app}.${namespace}"`);
-    if (!rest.includes(name)) continue;
+    // A sender of requests can be named by its workload.
+    rest = mapTexts(rest, (text) => (text === `Pod/${namespace}/${name}` ? `${app}.${namespace}` : text));
+    if (!stringsIn(rest).some((text) => text.includes(name))) continue;
     names[variable] = {
       pods: 'all',
       namespace,
       where: { 'metadata.name': { contains: `${app}-` } },
       take: 'metadata.name',
     };
-    rest = rest.replaceAll(name, () => `$${variable}`);
+    rest = mapTexts(rest, (text) => text.replaceAll(name, () => `$${variable}`));
   }
   return [rest, names];
 }
@@ -108,7 +109,7 @@ export function figureText(run: ActionsOfRun, view: string, choices: Readonly<Re
     users: [...flows.values()],
     run: inTurn(last),
   };
-  const [json, names] = withoutGeneratedNames(JSON.stringify(fields), run.pods);
+  const [actions, names] = withoutGeneratedNames(fields, run.pods);
   const { seed, ...cluster } = run.cluster;
   const head = {
     view,
@@ -116,9 +117,10 @@ export function figureText(run: ActionsOfRun, view: string, choices: Readonly<Re
     install,
     choices: Object.fromEntries(Object.entries(choices).filter(([name]) => !OF_PAGE.test(name))),
   };
-  const written = Object.entries({ ...head, let: names, ...JSON.parse(json), manifest }).flatMap(([key, value]) => {
+  const written = Object.entries({ ...head, let: names, ...actions, manifest }).flatMap(([key, value]) => {
     if (Object.keys(value ?? {}).length === 0) return [];
-    return yamlOf({ [key]: value }, key in head ? 1 : key === 'users' || key === 'let' ? 2 : 3);
+    const flowLevel = key === 'users' || key === 'let' ? 2 : 3;
+    return yamlOf({ [key]: value }, key in head ? 1 : flowLevel);
   });
   const text = written.join('');
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);

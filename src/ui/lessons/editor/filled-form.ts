@@ -1,5 +1,7 @@
 /** Finds the form that a task was made with, so that it can be changed there. A lesson's file does not record that. */
+
 import type { Stop } from '../../../lessons/format/lesson.ts';
+import { scalarsIn } from '../../../model/api/unvalidated.ts';
 import { type Fields, isFields } from './fields-in-text.ts';
 import { type FieldName, FORMS, type FormKind, type Values } from './forms.ts';
 
@@ -9,7 +11,10 @@ export interface FilledForm {
 }
 
 const taskIn = ({ tasks }: Fields | Stop): Fields => [tasks].flat().find(isFields) ?? {};
-const markingOf = ({ until, solution }: Fields): string => JSON.stringify([[until].flat(), solution]);
+const markingOf = ({ until, solution }: Fields): unknown => [[until].flat(), solution];
+
+/** A form is first filled in with these. They are numbers, which fit any field, and end in the field's index. */
+const PLACEHOLDER = /9999(\d)/g;
 
 /** Undefined once the conditions or the solution of the stop's first task have been changed in a way that no form could. */
 export function filledFormOf(stop: Fields): FilledForm | undefined {
@@ -19,27 +24,35 @@ export function filledFormOf(stop: Fields): FilledForm | undefined {
   })[0];
 }
 
-/** The form is filled in with placeholders, and what it writes becomes a pattern. They are numbers, which fit any field. */
+/** The values with which a form writes the conditions and the solution of the stop's task, if there are any. */
 function valuesIn(stop: Fields, kind: FormKind): Values | undefined {
-  const names = Object.keys(FORMS[kind].fields) as FieldName[];
-  const blank: Stop = FORMS[kind].stopOf(Object.fromEntries(names.map((name, i) => [name, `9999${i}`])));
+  const { fields, stopOf } = FORMS[kind];
+  const names = Object.keys(fields) as FieldName[];
+  const blank: Stop = stopOf(Object.fromEntries(names.map((name, i) => [name, `9999${i}`])));
   if (blank.tasks === undefined) return undefined;
-  const pattern = markingOf(taskIn(blank))
-    .replace(/[^\w\s]/g, '\\$&')
-    .replace(/9999(\d)/g, (placeholder, i, at, all) =>
-      all.indexOf(placeholder) < at ? `\\k<${names[i]}>` : `(?<${names[i]}>(?:[^"\\\\]|\\\\.)+?)`,
-    );
   const task = taskIn(stop);
-  const found = new RegExp(`^${pattern}$`).exec(markingOf(task))?.groups;
-  if (found === undefined) return undefined;
+  const found = foundAtPlaceholders(markingOf(taskIn(blank)), markingOf(task));
+  // The image of some forms is only in the command that prepares their app.
   const created = [stop.prepare]
     .flat()
     .map(String)
-    .findLast((step) => step.includes(` deployment ${found.app} --image `));
+    .findLast((step) => step.includes(` deployment ${found[names.indexOf('app')]} --image `));
   const others: Fields = { points: 1, ...task, image: created?.split(' ')[5] };
-  return Object.fromEntries(
-    names.map((name) => [name, found[name] ? JSON.parse(`"${found[name]}"`) : String(others[name] ?? '')]),
-  );
+  const values = Object.fromEntries(names.map((name, i) => [name, found[i] ?? String(others[name] ?? '')]));
+  const isSame = JSON.stringify(markingOf(taskIn(stopOf(values)))) === JSON.stringify(markingOf(task));
+  return isSame ? values : undefined;
+}
+
+/** What stands in `written` where `blank` first has each placeholder, by the placeholder's index. */
+function foundAtPlaceholders(blank: unknown, written: unknown): (string | undefined)[] {
+  const texts = scalarsIn(written).map(String);
+  const found: (string | undefined)[] = [];
+  for (const [place, template] of scalarsIn(blank).map(String).entries()) {
+    const pattern = template.replace(/[^\w\s]/g, '\\$&').replace(PLACEHOLDER, '(.+?)');
+    const [, ...parts] = new RegExp(`^${pattern}$`, 's').exec(texts[place] ?? '') ?? [];
+    for (const [i, [, index]] of [...template.matchAll(PLACEHOLDER)].entries()) found[Number(index)] ??= parts[i];
+  }
+  return found;
 }
 
 /** The fields of a stop that change with other values. What the teacher has added or reworded stays. */

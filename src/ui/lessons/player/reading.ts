@@ -1,6 +1,6 @@
 import { type Read, readLesson } from '../../../lessons/read/read.ts';
 
-export { lineIn } from '../../../lessons/read/read.ts';
+export { lineIn } from '../../../runs/schema/read.ts';
 
 const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model/install-files/metrics-server.yaml'], {
   query: '?raw',

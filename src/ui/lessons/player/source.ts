@@ -2,7 +2,6 @@
 
 import { type Lesson, MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
 import { translated } from '../../../lessons/format/overlay.ts';
-import { TEXT as MISTAKES } from '../../../lessons/read/text.ts';
 import {
   type LessonVersion,
   lessonIn,
@@ -11,6 +10,7 @@ import {
   textOfPlace,
 } from '../../../released/lessons/released-texts.ts';
 import { fromPayload } from '../../../runs/file/payload.ts';
+import { TEXT as MISTAKES } from '../../../runs/schema/text.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
 import { fetchFile } from '../../kit/hosts/fetch-file.ts';
 import { loadPhrases } from '../../kit/language.ts';

@@ -1,9 +1,8 @@
 /** What a lesson can ask about a cluster. */
 
-import { FAULT_KINDS } from '../../../engine/inputs/faults/catalogue.ts';
-import { STRAINS } from '../../../model/pictures/load.ts';
-import type { Measure } from '../../../model/steps/conditions.ts';
-import { MEASURES, POD_STATES } from '../../../model/steps/conditions.ts';
+import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
+import { STRAINS } from '../../model/pictures/load.ts';
+import { MEASURES, type Measure, POD_STATES } from '../../model/steps/conditions.ts';
 import {
   bound,
   choice,

@@ -3,9 +3,9 @@ import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { FaultKind } from '../../model/state/faults.ts';
 import { areOneTypoApart } from '../../model/text/typos.ts';
-import { formOf, type Schema, typeOf } from './schema/forms.ts';
-import { RAW_ACTS } from './schema/raw-acts.ts';
-import { SHORT_ACTIONS, shortAction } from './schema/short-actions.ts';
+import { formOf, type Schema, typeOf } from './forms.ts';
+import { RAW_ACTS } from './raw-acts.ts';
+import { SHORT_ACTIONS, shortAction } from './short-actions.ts';
 import { TEXT } from './text.ts';
 
 type Form = readonly [name: string, written: string];

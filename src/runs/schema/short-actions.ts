@@ -1,8 +1,8 @@
 /** The actions of one line, such as `unplug: kind-worker`, and the long form that each stands for. */
 
-import type { EtcdCommand, MachineCommand } from '../../../model/protocol/act.ts';
-import type { Fault } from '../../../model/state/faults.ts';
-import type { Step } from '../../../model/steps/steps.ts';
+import type { EtcdCommand, MachineCommand } from '../../model/protocol/act.ts';
+import type { Fault } from '../../model/state/faults.ts';
+import type { Step } from '../../model/steps/steps.ts';
 
 interface ShortAction {
   readonly description: string;

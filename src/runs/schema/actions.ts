@@ -1,7 +1,7 @@
 /** The cluster that a lesson begins with, and what it can do to it. */
 
-import { FAULT_KINDS } from '../../../engine/inputs/faults/catalogue.ts';
-import { VERSIONS } from '../../../model/versions/releases.ts';
+import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
+import { VERSIONS } from '../../model/versions/releases.ts';
 import { conditions, OUTCOME } from './conditions.ts';
 import { choice, either, type Fields, fields, list, map, number, oneOf, type Schema, text, whole } from './forms.ts';
 import { SHORT_ACTIONS } from './short-actions.ts';

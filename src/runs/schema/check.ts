@@ -1,6 +1,6 @@
 import { areOneTypoApart } from '../../model/text/typos.ts';
 import { flawOfAction } from './check-action.ts';
-import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
+import { fieldOf, formOf, type Schema, typeOf } from './forms.ts';
 import { TEXT } from './text.ts';
 
 /** What is wrong at a path such as `stops[2].until`. */

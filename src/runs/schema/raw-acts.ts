@@ -1,5 +1,5 @@
 /** What may stand under `act:`, and what an author writes instead. */
-import type { Act } from '../../../model/protocol/act.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { FAULT, USERS } from './actions.ts';
 import { choice, either, type Fields, list, map, type Schema } from './forms.ts';
 
