@@ -1,6 +1,6 @@
+import { hasCondition } from '../../model/api/conditions.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isSystemNamespace } from '../../model/objects/keys.ts';
-import { hasCondition } from '../../model/pods/pod-status.ts';
 import type { PodCount } from '../../model/state/cluster-state.ts';
 
 /** With more samples than this, every second one is dropped. */

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../model/api/conditions.ts';
 import type {
   EndpointAddress,
   EndpointPort,
@@ -23,8 +24,7 @@ export const selectsPods = ({ spec }: Service): boolean => spec.selector !== und
 /** The Endpoints of a Service, from some pods of its namespace. Source: pkg/controller/endpoint/endpoints_controller.go (syncService) */
 export function endpointsOf(service: Service, pods: readonly Pod[]): Endpoints {
   const { selector = {}, publishNotReadyAddresses: takesAll, clusterIP } = service.spec;
-  const isReady = (pod: Pod): boolean =>
-    takesAll === true || pod.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+  const isReady = (pod: Pod): boolean => takesAll === true || conditionOf(pod, 'Ready')?.status === 'True';
   const listed = pods
     .filter((pod) => isListed(pod) && (takesAll || !isBeingDeleted(pod)) && matchesAll(selector, pod.metadata.labels))
     .map((pod) => ({ address: addressOf(service, pod), isReady: isReady(pod), ports: portsOf(service, pod) }))

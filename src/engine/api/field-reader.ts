@@ -1,7 +1,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isFields } from '../../model/api/unvalidated.ts';
 import { goPath, goType } from './go-types.ts';
 import { perVersion } from './per-version.ts';
-import { DecodeError, describe, isIntOrString, isRecord, readBase64, readQuantity, readTime } from './scalars.ts';
+import { DecodeError, describe, isIntOrString, readBase64, readQuantity, readTime } from './scalars.ts';
 import { type FieldSchema, schemaOf, type TypeSchema } from './schema.ts';
 import { extended, without } from './share.ts';
 
@@ -119,8 +120,8 @@ export class FieldReader {
       case 'int64':
         return this.readInteger(type, value);
       case 'struct':
-        if (!isRecord(value)) return this.wrongType(type, value);
-        return this.readStruct(this.layoutOf(type.struct), value, isRecord(prior) ? prior : undefined);
+        if (!isFields(value)) return this.wrongType(type, value);
+        return this.readStruct(this.layoutOf(type.struct), value, isFields(prior) ? prior : undefined);
       case 'list':
         return this.readList(type.item, value, prior);
       case 'map':
@@ -176,7 +177,7 @@ export class FieldReader {
   }
 
   private readMap(item: TypeSchema, value: unknown): unknown {
-    if (!isRecord(value)) return this.wrongType({ kind: 'map', item }, value);
+    if (!isFields(value)) return this.wrongType({ kind: 'map', item }, value);
     const struct = this.struct;
     let out: Record<string, unknown> | undefined;
     for (const key in value) {

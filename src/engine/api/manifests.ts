@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isFields } from '../../model/api/unvalidated.ts';
 import type { ManifestOutline } from '../../model/channel/query.ts';
 import type { ApplyResult } from '../../model/cluster.ts';
 import { messageOf } from '../../model/text/mistake.ts';
@@ -77,20 +78,17 @@ export function withRemarks(read: Manifests, results: readonly ApplyResult[]): A
 
 /** The items of a list, or else the value alone. Those of a `RoleList` need not say that they are Roles. */
 function itemsIn(value: unknown): unknown[] {
-  if (!isRecord(value) || typeof value.kind !== 'string') return [value];
+  if (!isFields(value) || typeof value.kind !== 'string') return [value];
   const { apiVersion, kind, items } = value;
   if (!kind.endsWith('List') || !Array.isArray(items)) return [value];
   const given = kind === 'List' ? {} : { apiVersion, kind: kind.slice(0, -'List'.length) };
-  return items.flatMap((item) => itemsIn(isRecord(item) ? { ...given, ...item } : item));
+  return items.flatMap((item) => itemsIn(isFields(item) ? { ...given, ...item } : item));
 }
 
 /** kubectl needs to know what an object is before it can ask the server for it. */
 function whatIsMissing(entry: unknown): string | undefined {
-  if (!isRecord(entry)) return 'a manifest is a mapping with apiVersion, kind and metadata; this is none';
+  if (!isFields(entry)) return 'a manifest is a mapping with apiVersion, kind and metadata; this is none';
   if (typeof entry.kind !== 'string' || entry.kind === '') return "Object 'Kind' is missing";
   if (typeof entry.apiVersion !== 'string' || entry.apiVersion === '') return "Object 'apiVersion' is missing";
-  return isRecord(entry.metadata) ? undefined : `metadata of ${entry.kind} is missing: an object needs a name`;
+  return isFields(entry.metadata) ? undefined : `metadata of ${entry.kind} is missing: an object needs a name`;
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

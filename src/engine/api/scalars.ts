@@ -48,10 +48,6 @@ function corruptAt(text: string): number {
   return end + 1 === text.length ? text.length : text[end + 1] === '=' ? end + 2 : end;
 }
 
-export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** Go's word for a JSON value. */
 export function describe(value: unknown): string {
   if (Array.isArray(value)) return 'array';

@@ -1,5 +1,6 @@
 /** Reads one controller's caches, work queue and latest writes. */
 
+import { hasCondition } from '../../model/api/conditions.ts';
 import type {
   DaemonSet,
   Deployment,
@@ -145,8 +146,7 @@ function balancer({ spec, status, metadata }: Service): Compared {
 
 function readyNodes(_node: Node | undefined, cached: Cached): Compared {
   const nodes = cached<Node>('nodes');
-  const isReady = (node: Node) =>
-    node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
+  const isReady = (node: Node) => hasCondition(node, 'Ready');
   return counted('nodes', nodes.length, nodes.filter(isReady).length);
 }
 

@@ -2,6 +2,7 @@ import type { EndpointSlice, Lease } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
 import { isNodeAgent, NODE_AGENTS } from '../../model/machines/address.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import { LARGE } from '../../model/runs/sizes.ts';
 import { distinctKindOf, kinds } from '../api/kinds/index.ts';
 import { withSkippedRenewal } from '../api/shortcuts/skipped-renewals.ts';
@@ -25,34 +26,23 @@ const LOOK_MS = 250;
 
 type ObjectMeta = KubernetesObject['metadata'];
 
-const withVersion = new WeakMap<KeyValue, KubernetesObject>();
-
 /** The object as the API server would show it: with its revision. */
-export function objectOf(kv: KeyValue): KubernetesObject {
-  let object = withVersion.get(kv);
-  if (object === undefined) {
-    object = { ...kv.value, metadata: { ...kv.value.metadata, resourceVersion: String(kv.modRevision) } };
-    withVersion.set(kv, object);
-  }
-  return object;
-}
-
-const withoutManagers = new WeakMap<KeyValue, KubernetesObject>();
+export const objectOf = onceForEach(
+  ({ value, modRevision }: KeyValue): KubernetesObject => ({
+    ...value,
+    metadata: { ...value.metadata, resourceVersion: String(modRevision) },
+  }),
+);
 
 /** The same without `managedFields`, which are half of a pod. Only a Service keeps them, to tell who chose its nodePorts. */
-function briefObjectOf(kv: KeyValue): KubernetesObject {
-  let object = withoutManagers.get(kv);
-  if (object === undefined) {
-    const metadata: Record<string, unknown> = {};
-    for (const name in kv.value.metadata)
-      if (name !== 'managedFields' || kv.value.kind === 'Service')
-        metadata[name] = kv.value.metadata[name as keyof ObjectMeta];
-    metadata.resourceVersion = String(kv.modRevision);
-    object = { ...kv.value, metadata: metadata as unknown as ObjectMeta };
-    withoutManagers.set(kv, object);
-  }
-  return object;
-}
+const briefObjectOf = onceForEach((kv: KeyValue): KubernetesObject => {
+  const metadata: Record<string, unknown> = {};
+  for (const name in kv.value.metadata)
+    if (name !== 'managedFields' || kv.value.kind === 'Service')
+      metadata[name] = kv.value.metadata[name as keyof ObjectMeta];
+  metadata.resourceVersion = String(kv.modRevision);
+  return { ...kv.value, metadata: metadata as unknown as ObjectMeta };
+});
 
 export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
   `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;

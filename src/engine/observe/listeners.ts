@@ -1,7 +1,8 @@
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
-import { groupedBy } from '../../model/grouped.ts';
+import { groupBy } from '../../model/lists.ts';
 import { portText } from '../../model/network/listeners.ts';
 import { isSystemNamespace, keyOf } from '../../model/objects/keys.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import type { Listener } from '../../model/state/frame.ts';
 import { containersAt } from '../components/runtime/network.ts';
 import { listenerOf, programsOf, serving } from '../components/runtime/processes.ts';
@@ -87,14 +88,10 @@ function portsIn(
   };
 }
 
-const samples = new WeakMap<EndpointSlice, ReadonlyMap<string, readonly Endpoint[]>>();
-
 /** The ready endpoints of each owner, which is known by the beginning of its pods' names. */
-function samplesOf(slice: EndpointSlice): ReadonlyMap<string, readonly Endpoint[]> {
-  const ready = (): Endpoint[] =>
-    (slice.endpoints ?? []).filter(({ conditions, targetRef }) => conditions?.ready && targetRef?.kind === 'Pod');
-  const ownerOf = ({ targetRef }: Endpoint): string => targetRef?.name?.replace(/-(\d+|\w{5})$/, '') ?? '';
-  const known = samples.get(slice) ?? groupedBy(ready().reverse(), ownerOf);
-  samples.set(slice, known);
-  return known;
-}
+const samplesOf = onceForEach((slice: EndpointSlice): ReadonlyMap<string, readonly Endpoint[]> => {
+  const ready = (slice.endpoints ?? []).filter(
+    ({ conditions, targetRef }) => conditions?.ready && targetRef?.kind === 'Pod',
+  );
+  return groupBy(ready.reverse(), ({ targetRef }) => targetRef?.name?.replace(/-(\d+|\w{5})$/, '') ?? '');
+});

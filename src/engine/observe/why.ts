@@ -1,4 +1,5 @@
 import type { Cause, CauseEnd, Consequence, Consequences, Fault } from '../../model/cluster.ts';
+import { hostOf } from '../../model/machines/address.ts';
 import type { Fact } from '../../words/facts.ts';
 import type { EtcdEvent } from '../components/etcd/messages.ts';
 import type { Store } from '../components/etcd/state.ts';
@@ -125,13 +126,11 @@ function silentFault(kernel: Kernel, chain: readonly Message[]): Message | undef
     const { fault } = act.body as { fault?: Fault };
     if (fault === undefined || act.sentAt > until) continue;
     const targets = [fault.target ?? [], fault.to ?? []].flat();
-    if (!targets.some((target) => names.has(target.split('/', 2).join('/')) || names.has(hostIn(target)))) continue;
+    if (!targets.some((target) => names.has(target.split('/', 2).join('/')) || names.has(hostOf(target)))) continue;
     return act.body.type === 'fault' || until - act.sentAt < HEALING_MS ? act : undefined;
   }
   return undefined;
 }
-
-const hostIn = (target: string): string => target.slice(target.indexOf('@') + 1);
 
 // --- forward ---------------------------------------------------------------------------------------------------------
 

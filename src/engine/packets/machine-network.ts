@@ -1,10 +1,10 @@
 import { cidrContains } from '../../model/api/cidr.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import type { Chain } from '../components/kube-proxy/rules.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { type ContainerdDisk, createContainerd } from '../components/runtime/saved-state.ts';
 import type { ContainerdState, Sandbox } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { onceForEach } from '../kernel/once-for-each.ts';
 import type { Machine, Process } from '../kernel/types.ts';
 import { newConnectionTable } from '../os/network/conntrack.ts';
 import { type Resolver, resolverOptionsOf } from '../os/network/resolver.ts';

@@ -1,5 +1,6 @@
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
 import type { EndpointSlice, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type Failure, type UsersSpec } from '../../model/views/users.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
@@ -86,16 +87,7 @@ export const NOWHERE: Target = {
   path: '',
 };
 
-export function wantedBy(spec: Pick<UsersSpec, 'to'>): Wanted {
-  let wanted = read.get(spec);
-  if (wanted === undefined) {
-    wanted = readTo(spec);
-    read.set(spec, wanted);
-  }
-  return wanted;
-}
-
-const read = new WeakMap<Pick<UsersSpec, 'to'>, Wanted>();
+export const wantedBy = onceForEach(readTo);
 
 function readTo({ to }: Pick<UsersSpec, 'to'>): Wanted {
   const [, wanted, type = 'A'] = /^dns:([^?/]+)(?:\?type=(A|AAAA|SRV|PTR))?$/.exec(to) ?? [];

@@ -1,9 +1,9 @@
 import type { Pod } from '../../model/api/generated/types.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import type { Endpoint, Hop, Match, Obstacle, Packet, Way } from '../../model/views/packet.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { dropsNewConnection } from '../components/runtime/connection-table.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { onceForEach } from '../kernel/once-for-each.ts';
 import { part } from '../kernel/parts.ts';
 import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
 import { passCloud } from './cloud-network.ts';

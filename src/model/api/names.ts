@@ -30,7 +30,7 @@ const QUALIFIED_NAME_TEXT =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')";
 const LABEL_VALUE_TEXT =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
-const CONFIG_MAP_KEY_TEXT =
+export const CONFIG_MAP_KEY_TEXT =
   "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
 const ENV_VAR_NAME_TEXT =
   "a valid environment variable name must consist only of printable ASCII characters other than '='";
@@ -121,7 +121,7 @@ export function checkPortNumber(port: number): Complaints {
 }
 
 /** Letters and digits without vowels and look-alikes, so that no word appears by chance. */
-const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
+export const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 export const SUFFIX_LENGTH = 5;
 

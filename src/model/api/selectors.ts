@@ -1,3 +1,4 @@
+import { onceForEach } from '../once-for-each.ts';
 import type { LabelSelector } from './generated/types.ts';
 import { checkLabelValue, checkQualifiedName } from './names.ts';
 
@@ -28,20 +29,14 @@ export function matchesAll(wanted: Labels, labels: Labels | undefined): boolean 
   return true;
 }
 
-const compiled = new WeakMap<LabelSelector, Selector>();
+const compiled = onceForEach(compile);
 
 /**
  * The selector of a LabelSelector object: absent matches nothing, empty matches everything.
  * Source: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers.go (LabelSelectorAsSelector)
  */
 export function selectorOf(labelSelector: LabelSelector | undefined | null): Selector {
-  if (labelSelector === undefined || labelSelector === null) return null;
-  let selector = compiled.get(labelSelector);
-  if (selector === undefined) {
-    selector = compile(labelSelector);
-    compiled.set(labelSelector, selector);
-  }
-  return selector;
+  return labelSelector ? compiled(labelSelector) : null;
 }
 
 /** Whether labels are selected by a LabelSelector object; absent selects nothing. */

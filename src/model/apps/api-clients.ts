@@ -2,6 +2,7 @@
 
 import type { Role, RoleBinding } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import { groupBy } from '../lists.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { aggregatedServicesIn, webhookServicesIn } from '../objects/webhooks.ts';
@@ -29,11 +30,8 @@ const accountOf = (workload: KubernetesObject): string =>
   podTemplateOf(workload)?.spec?.serviceAccountName || 'default';
 
 export function apiClientsAmong(store: ObjectStore, workloads: readonly KubernetesObject[]): ApiClient[] {
-  const users = new Map<string, KubernetesObject[]>();
-  for (const one of workloads.filter(({ kind }) => kind !== 'Job')) {
-    const id = `${one.metadata.namespace}/${accountOf(one)}`;
-    if (users.get(id)?.push(one) === undefined) users.set(id, [one]);
-  }
+  const lasting = workloads.filter(({ kind }) => kind !== 'Job');
+  const users = groupBy(lasting, (one) => `${one.metadata.namespace}/${accountOf(one)}`);
   const granted = new Map<string, ApiClient['resources']>();
   const bindings = [...store.list('ClusterRoleBinding'), ...store.list('RoleBinding')] as RoleBinding[];
   for (const binding of bindings)

@@ -1,7 +1,8 @@
 /** The values of a real cluster's Secrets never become part of a run. */
+
 import type { KubernetesObject } from '../api/object.ts';
 import { type Fields, fieldsAt } from '../api/unvalidated.ts';
-import { groupedBy } from '../grouped.ts';
+import { groupBy } from '../lists.ts';
 import { decodeBase64 } from '../text/base64.ts';
 import { LAST_APPLIED } from './written.ts';
 
@@ -42,7 +43,7 @@ function takeValues(object: KubernetesObject): string[] {
 
 /** The values are indexed by their beginnings, so that the time for a text does not grow with their number. */
 function quoteFinder(values: readonly string[]): (text: string) => boolean {
-  const byStart = groupedBy(values, (value) => value.slice(0, SHORTEST_VALUE));
+  const byStart = groupBy(values, (value) => value.slice(0, SHORTEST_VALUE));
   return (text) => {
     for (let at = 0; byStart.size > 0 && at + SHORTEST_VALUE <= text.length; at++)
       if (byStart.get(text.slice(at, at + SHORTEST_VALUE))?.some((value) => text.startsWith(value, at))) return true;

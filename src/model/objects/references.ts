@@ -1,8 +1,10 @@
 /** The objects that one object names in its own fields, whether they exist or not. */
+
 import type { Gateway, HTTPRoute } from '../api/gateway.ts';
 import type * as Api from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf, type Template, templateOf } from '../api/pod-template.ts';
+import { onceForEach } from '../once-for-each.ts';
 import { WORKLOAD_KINDS } from './kinds.ts';
 
 /** How the object at the start of a relation is tied to the one at its end. */
@@ -106,12 +108,8 @@ export const volumesIn = (object: KubernetesObject): Api.Volume[] =>
     ({ name }) => !(object as Api.StatefulSet).spec.volumeClaimTemplates?.some((one) => one.metadata?.name === name),
   );
 
-const known = new WeakMap<KubernetesObject, readonly Reference[]>();
-
 /** Each object once. Where several fields name it, the first that cannot do without it counts. */
-export function referencesOf(object: KubernetesObject): readonly Reference[] {
-  const before = known.get(object);
-  if (before !== undefined) return before;
+export const referencesOf = onceForEach((object: KubernetesObject): readonly Reference[] => {
   const found = new Map<string, Reference>();
   for (const [kind, name, field, isOptional, where = object.metadata.namespace ?? ''] of namedBy(object)) {
     const first = found.get(`${kind}/${where}/${name}`);
@@ -120,10 +118,8 @@ export function referencesOf(object: KubernetesObject): readonly Reference[] {
     const type = TYPE_BY_FIELD[field] ?? 'uses';
     found.set(`${kind}/${where}/${name}`, { type, kind, namespace, name, field, ...(isOptional && { isOptional }) });
   }
-  const all = [...found.values()];
-  known.set(object, all);
-  return all;
-}
+  return [...found.values()];
+});
 
 function namedBy(object: KubernetesObject): Named[] {
   const template = podTemplateOf(object);

@@ -1,4 +1,6 @@
+import { hasCondition } from '../api/conditions.ts';
 import type { ContainerState, ContainerStatus, Pod } from '../api/generated/types.ts';
+import { onceForEach } from '../once-for-each.ts';
 
 export interface PodSummary {
   /** What `kubectl get pods` prints in its STATUS column. */
@@ -47,18 +49,11 @@ export const START_FAILURES: ReadonlySet<string> = new Set([
 /** Reasons of a waiting container that say that it was tried and went wrong. */
 const FAILING = new Set(['CrashLoopBackOff', ...IMAGE_FAILURES, ...START_FAILURES]);
 
-const states = new WeakMap<Pod, PodState>();
-
 /** What kubectl says of a pod, and how to draw it. The same pod object always gives the same result object. */
-export function podState(pod: Pod): PodState {
-  let state = states.get(pod);
-  if (state === undefined) {
-    const summary = summarizePod(pod);
-    state = { ...summary, look: lookOf(pod, summary.text) };
-    states.set(pod, state);
-  }
-  return state;
-}
+export const podState = onceForEach((pod: Pod): PodState => {
+  const summary = summarizePod(pod);
+  return { ...summary, look: lookOf(pod, summary.text) };
+});
 
 /**
  * The columns READY, STATUS and RESTARTS of `kubectl get pods`.
@@ -149,6 +144,13 @@ function terminatedText(terminated: NonNullable<ContainerState['terminated']>): 
   return terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`;
 }
 
-export function hasCondition(pod: Pod, type: string): boolean {
-  return pod.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
-}
+export const hasEnded = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+
+export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
+/** The scheduler's event keeps its first message when it is repeated, but the condition is up to date. */
+export const whyUnschedulable = (pod: Pick<Pod, 'status'>): string | undefined =>
+  pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;

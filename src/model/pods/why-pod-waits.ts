@@ -3,7 +3,7 @@
 import type { ContainerStatus, Event, Node, PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf } from '../api/pod-template.ts';
-import { groupedBy } from '../grouped.ts';
+import { groupBy } from '../lists.ts';
 import { componentOf } from '../machines/address.ts';
 import { type Refusals, refusalsIn } from '../machines/node-refusals.ts';
 import { keyOf, splitKey } from '../objects/keys.ts';
@@ -65,7 +65,7 @@ export function podSurroundings(store: ObjectStore, hasScheduler: boolean): PodS
     store,
     hasScheduler,
     eventsOf({ metadata }) {
-      events ??= groupedBy(store.list('Event') as readonly Event[], ({ involvedObject }) => involvedObject.uid ?? '');
+      events ??= groupBy(store.list('Event') as readonly Event[], ({ involvedObject }) => involvedObject.uid ?? '');
       return events.get(metadata.uid ?? '') ?? [];
     },
   };

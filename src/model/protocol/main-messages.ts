@@ -1,5 +1,7 @@
 /** The few messages of a step that are worth following one at a time. */
+
 import { componentOf, hostOf, isNodeAgent } from '../machines/address.ts';
+import { onceForEach } from '../once-for-each.ts';
 import type { MessageView } from '../state/frame.ts';
 import type { Beat } from './story.ts';
 
@@ -22,17 +24,11 @@ export function isCommand({ fact }: MessageView): boolean {
   }
 }
 
-const known = new WeakMap<Told, readonly MessageView[]>();
-
 /**
  * What the step's actors ask for, each after the news that made it act, and then the write to etcd. Each is sent after the
  * one before has arrived, and only the first may be older than the step.
  */
-export function mainMessages(step: Told): readonly MessageView[] {
-  const main = known.get(step) ?? choose(step);
-  known.set(step, main);
-  return main;
-}
+export const mainMessages = onceForEach(choose);
 
 function choose({ actors, messages, from = 0, to = Number.POSITIVE_INFINITY }: Told): readonly MessageView[] {
   const usable = onWorkers(messages).filter(({ sentAt }) => sentAt <= to);

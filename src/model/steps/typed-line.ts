@@ -14,7 +14,7 @@ interface Typed {
 const ERROR =
   /^(error|Unable to connect|The connection to the server|The .* is invalid|command terminated with|Failed to \w+ \S+\.service|\w+: (cannot|can't|Could not)|curl: \(\d+)\b|: command not found$/im;
 
-const containsAll = (text: string, wanted: Condition['contains'] = []): boolean =>
+export const containsAll = (text: string, wanted: Condition['contains'] = []): boolean =>
   [wanted].flat().every((part) => text.includes(String(part)));
 
 export function countsAsTyped(command: Typed, condition: Condition): boolean {

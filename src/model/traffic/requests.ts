@@ -1,6 +1,8 @@
 /** Where users' requests enter a cluster, and where they end. */
+
 import type { EndpointSlice, Pod } from '../api/generated/types.ts';
 import { keyOf, splitKey } from '../objects/keys.ts';
+import { onceForEach } from '../once-for-each.ts';
 import { type ClusterState, objectsOf } from '../state/cluster-state.ts';
 import type { FollowedRequest, Stop, UsersView } from '../views/users.ts';
 import { unansweredOf } from './tallies.ts';
@@ -61,20 +63,15 @@ export function countEndpoints(state: ClusterState, service: string): { readonly
 }
 
 const FEW_SLICES = 10;
-const ofSlices = new WeakMap<EndpointSlice, readonly Endpoint[]>();
 
-function endpointsIn(slice: EndpointSlice): readonly Endpoint[] {
-  const endpoints =
-    ofSlices.get(slice) ??
-    (slice.endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
-      ip,
-      node: nodeName,
-      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', slice.metadata.namespace, targetRef.name ?? '') : undefined,
-      isReady: conditions?.ready !== false,
-    }));
-  ofSlices.set(slice, endpoints);
-  return endpoints;
-}
+const endpointsIn = onceForEach((slice: EndpointSlice): readonly Endpoint[] =>
+  (slice.endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
+    ip,
+    node: nodeName,
+    pod: targetRef?.kind === 'Pod' ? keyOf('Pod', slice.metadata.namespace, targetRef.name ?? '') : undefined,
+    isReady: conditions?.ready !== false,
+  })),
+);
 
 /** By a Service's first slice. A large Service has thousands of endpoints, and most scenes find them unchanged. */
 const listed = new WeakMap<EndpointSlice, { slices: readonly EndpointSlice[]; endpoints: readonly Endpoint[] }>();

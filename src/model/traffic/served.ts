@@ -1,7 +1,7 @@
 /** The share of requests that are served now. The engine works it out once, and every view reads `UsersView.served`. */
+import { hasCondition } from '../api/conditions.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { PastRequest } from '../pictures/past.ts';
-import { hasCondition } from '../pods/pod-status.ts';
 import type { SecondTally, Served } from '../views/users.ts';
 import { percentNow } from './tallies.ts';
 

@@ -6,13 +6,14 @@ import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { knownOf } from '../../model/apps/app-map.ts';
 import { hostsNamedBy, MEMBER, serviceNamed } from '../../model/apps/calls.ts';
 import type { Known } from '../../model/apps/known-calls.ts';
+import { distinct } from '../../model/lists.ts';
 import { routesIn, rulesOf } from '../../model/network/route-rules.ts';
 import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { type App, type Assumption, asStored, distinct } from './needs.ts';
+import { type App, type Assumption, asStored } from './needs.ts';
 
 interface WantedPort {
   readonly port?: number;

@@ -2,10 +2,11 @@
  * The order of workloads decides on which nodes they run, and that of Services when their users start. One file has the
  * order that its author gave it. A folder and Kustomize only sort by name, so their objects get an order that no name affects.
  */
+
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
-import { groupedBy } from '../../model/grouped.ts';
+import { groupBy } from '../../model/lists.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { foundIn } from './app-calls.ts';
@@ -26,8 +27,8 @@ export function ranksIn(app: App): ReadonlyMap<string, number> {
     ...calls.map(({ from, service }) => ({ from, to: service })),
     ...[...behind].flatMap(([from, workloads]) => workloads.map((one) => ({ from, to: keyIn(one) }))),
   ]);
-  const outgoing = groupedBy(links, ({ from }) => from);
-  const incoming = groupedBy(links, ({ to }) => to);
+  const outgoing = groupBy(links, ({ from }) => from);
+  const incoming = groupBy(links, ({ to }) => to);
   const objects = app.objects.filter((one) => one.kind === 'Service' || podTemplateOf(one)?.spec);
   let ranks = ranked(objects, shapeOf);
   const rankOf = (key: string): string => String(ranks.get(key) ?? 0).padStart(6, '0');
@@ -43,7 +44,7 @@ export function ranksIn(app: App): ReadonlyMap<string, number> {
 
 /** From 1. Objects with the same text share a rank. */
 function ranked(objects: readonly KubernetesObject[], textOf: (one: KubernetesObject) => string): Map<string, number> {
-  const groups = [...groupedBy(objects, textOf)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const groups = [...groupBy(objects, textOf)].sort(([a], [b]) => (a < b ? -1 : 1));
   return new Map(groups.flatMap(([, same], index) => same.map((one) => [keyIn(one), index + 1] as const)));
 }
 

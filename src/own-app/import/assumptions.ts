@@ -1,3 +1,4 @@
+import { distinct } from '../../model/lists.ts';
 import { type Build, isDeclined } from './build.ts';
 import { foundCalls } from './found-calls.ts';
 import * as needs from './needs.ts';
@@ -27,7 +28,7 @@ export function filesWithMissing(app: needs.App, { headings }: Survey, { used }:
     .filter(([path, some]) => !used.has(path) && !some.some(isWorkload))
     .sort(([a], [b]) => a.split('/').length - b.split('/').length);
   const lacked = ['Secret', 'ConfigMap', 'ServiceAccount'].flatMap((kind) => needs.missing(app, kind));
-  const groups = needs.distinct(needs.undefinedObjects(app).map(({ apiVersion }) => apiVersion.split('/')[0]));
+  const groups = distinct(needs.undefinedObjects(app).map(({ apiVersion }) => apiVersion.split('/')[0]));
   const firstWith = new Map<string, string>();
   for (const [path, some] of spare)
     for (const { kind, name, namespace } of some) {
@@ -37,5 +38,5 @@ export function filesWithMissing(app: needs.App, { headings }: Survey, { used }:
           : lacked.some((one) => one.kind === kind && one.name === name && one.namespace === (namespace || usual));
       if (isWanted && !firstWith.has(`${kind}/${name}`)) firstWith.set(`${kind}/${name}`, path);
     }
-  return needs.distinct([...firstWith.values()]);
+  return distinct([...firstWith.values()]);
 }

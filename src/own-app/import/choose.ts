@@ -1,11 +1,11 @@
 /** The sources that are offered, and those that a choice stands for. */
 
 import type { Omission, Repository, Source } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { countOf, isJobKey } from '../../model/objects/workload-count.ts';
 import { folderOf, isWithin, NOT_DEPLOYED, YAML_NAME } from '../shared/repository-files.ts';
 import type { Target } from './declared.ts';
 import type { DeclaredCandidate, Group } from './groups.ts';
-import { distinct } from './needs.ts';
 import type { Ranked } from './rank.ts';
 import { ASIDE, type Candidate, isAside, NAMED } from './survey.ts';
 

@@ -7,10 +7,10 @@ import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import { entriesIn } from '../../model/apps/idle-addresses.ts';
 import { withoutComments } from '../../model/apps/mentions.ts';
 import { isUpstreamIn, staleAddress } from '../../model/apps/stale-addresses.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { distinct } from './needs.ts';
 import type { Search, SourceFile } from './programs.ts';
 
 export interface Address {

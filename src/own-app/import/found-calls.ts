@@ -10,12 +10,13 @@ import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import { dataServerAt } from '../../model/apps/known-images.ts';
 import { mentionsIn } from '../../model/apps/mentions.ts';
 import type { Repository } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
 import { foundIn } from './app-calls.ts';
 import { type Address, inCode, staleInCode } from './code-addresses.ts';
 import { inFetchedSettings } from './fetched-settings.ts';
-import { type App, type Assumption, distinct } from './needs.ts';
+import type { App, Assumption } from './needs.ts';
 import { type Composed, composedIn, type Search, sourceFilesOf } from './programs.ts';
 import { textsAt } from './survey.ts';
 

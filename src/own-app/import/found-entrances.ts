@@ -5,12 +5,13 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { entrancesIn, FOUND_ENTRANCE } from '../../model/apps/app-map.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
 import type { Repository } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { rulesOf } from '../../model/network/route-rules.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
 import { resolved } from '../shared/repository-files.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
-import { type App, type Assumption, asStored, distinct } from './needs.ts';
+import { type App, type Assumption, asStored } from './needs.ts';
 
 interface Found {
   readonly service: string;

@@ -3,10 +3,11 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { LEFT_OUT } from '../../model/import/left-out.ts';
 import { isUnbuilt, leavesGap, type Omission } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
-import { type App, distinct } from './needs.ts';
+import type { App } from './needs.ts';
 
 /** Of an address, only the repository and the last folder are kept. The rest is long, and may hold a token. */
 function nameOf(omission: Omission): string {

@@ -2,10 +2,11 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/api/unvalidated.ts';
+import { distinct } from '../../model/lists.ts';
 import { isSystemNamespace, splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { foundIn } from './app-calls.ts';
-import { type App, distinct, missing } from './needs.ts';
+import { type App, missing } from './needs.ts';
 import type { Built } from './steps.ts';
 import { NAMED } from './survey.ts';
 

@@ -1,4 +1,5 @@
 /** The add-ons that an app expects. Orrery's own stand in for whichever the app's real cluster has. */
+
 import { outlineOf } from '../../engine/cluster.ts';
 import { GATEWAY_GROUP } from '../../model/api/gateway.ts';
 import { listAt, valueAt } from '../../model/api/unvalidated.ts';
@@ -6,7 +7,8 @@ import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { gatewayController } from '../../model/install-files/gateway-api.ts';
 import { gatewayDefinitions } from '../../model/install-files/gateway-definitions.ts';
 import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
-import { type App, type Assumption, allOf, distinct, missing } from './needs.ts';
+import { distinct } from '../../model/lists.ts';
+import { type App, type Assumption, allOf, missing } from './needs.ts';
 
 export function ingressController(app: App): Assumption {
   const present = allOf(app, 'IngressClass').map(({ metadata }) => metadata.name);

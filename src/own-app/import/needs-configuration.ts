@@ -3,17 +3,9 @@
 import { type Fields, fieldsAt, listAt, stringsIn } from '../../model/api/unvalidated.ts';
 import { imageNameOf, softwareOfImage } from '../../model/apps/known-images.ts';
 import { CREATED_BY } from '../../model/import/creators.ts';
+import { distinct } from '../../model/lists.ts';
 import { creatorOf } from './creators.ts';
-import {
-  type App,
-  type Assumption,
-  distinct,
-  keysNamedIn,
-  makersOf,
-  missing,
-  placeholders,
-  podSpecOf,
-} from './needs.ts';
+import { type App, type Assumption, keysNamedIn, makersOf, missing, placeholders, podSpecOf } from './needs.ts';
 
 /** With a placeholder for every key that a pod or the object's maker names. A mounted Secret may be a certificate. */
 export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {

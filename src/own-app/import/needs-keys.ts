@@ -1,9 +1,10 @@
 /** Keys that pods need from a Secret or a ConfigMap which exists without them. A Job or a person often adds those. */
 
 import { fieldsAt, valueAt } from '../../model/api/unvalidated.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { type App, type Assumption, allOf, distinct, keysNamedIn, placeholders, podSpecOf } from './needs.ts';
+import { type App, type Assumption, allOf, keysNamedIn, placeholders, podSpecOf } from './needs.ts';
 
 export function missingKeys(app: App): Assumption {
   const wanted = app.objects.flatMap((one) =>

@@ -4,13 +4,14 @@ import { imageNamed } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
 import { fieldsAt } from '../../model/api/unvalidated.ts';
+import { distinct } from '../../model/lists.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { onlyProbedPortsOf } from '../../model/pods/probed-ports.ts';
 import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
-import { type App, type Assumption, distinct } from './needs.ts';
+import type { App, Assumption } from './needs.ts';
 import { fieldsOf } from './survey.ts';
 
 interface Undeclared {

@@ -1,7 +1,9 @@
 /** The storage that an app expects. */
+
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
-import { type App, type Assumption, allOf, distinct, missing } from './needs.ts';
+import { distinct } from '../../model/lists.ts';
+import { type App, type Assumption, allOf, missing } from './needs.ts';
 
 interface Claim {
   readonly name: string;

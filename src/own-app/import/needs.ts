@@ -8,6 +8,7 @@ import { type Fields, fieldsAt, listAt, stringsIn, valueAt } from '../../model/a
 import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import type { Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
+import { distinct, groupBy } from '../../model/lists.ts';
 import { PLACEHOLDER_VALUE } from '../../model/objects/assumed.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/objects/references.ts';
 import type { Act } from '../../model/protocol/act.ts';
@@ -33,8 +34,6 @@ export interface Assumption extends Omit<Need, 'isAssumed'> {
   /** The addresses in the source code that lead nowhere. */
   readonly stale?: readonly Unconfirmed[];
 }
-
-export const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)];
 
 /** Those of the app and those of the cluster. */
 export const allOf = ({ objects, cluster }: App, kind: string): KubernetesObject[] => [
@@ -104,12 +103,8 @@ export function undefinedObjects({ objects, served }: App): KubernetesObject[] {
 }
 
 export function definitions(app: App): Assumption {
-  const byKind = new Map<string, KubernetesObject[]>();
-  for (const object of undefinedObjects(app)) {
-    if (OF_GATEWAY.test(`${object.apiVersion}/${object.kind}`)) continue;
-    const key = `${groupOf(object.apiVersion)}/${object.kind}`;
-    byKind.set(key, [...(byKind.get(key) ?? []), object]);
-  }
+  const unknown = undefinedObjects(app).filter(({ apiVersion, kind }) => !OF_GATEWAY.test(`${apiVersion}/${kind}`));
+  const byKind = groupBy(unknown, ({ apiVersion, kind }) => `${groupOf(apiVersion)}/${kind}`);
   const objects = [...byKind.values()].map((some) => {
     const { apiVersion, kind } = some[0] as KubernetesObject;
     const group = groupOf(apiVersion);

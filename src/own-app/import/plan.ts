@@ -11,6 +11,7 @@ import type {
   Source,
   SourceLine,
 } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { isBeyondLimit, podExcessOf } from '../shared/pod-excess.ts';
 import { COMPOSE_NAME, folderOf, isWithin, KUSTOMIZATION_NAME } from '../shared/repository-files.ts';
@@ -29,7 +30,7 @@ import type { DeclaredCandidate } from './groups.ts';
 import { entriesOfFile } from './manifests.ts';
 import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import { placeFinder } from './need-places.ts';
-import { type App, distinct } from './needs.ts';
+import type { App } from './needs.ts';
 import { requirePartsOfApps } from './parts-of-apps.ts';
 import { ranked, restOf, sourceAt } from './rank.ts';
 import { releasesOf } from './releases.ts';

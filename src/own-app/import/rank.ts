@@ -3,8 +3,8 @@
  * drill passes no threshold while a suggestion leaves a source out.
  */
 
-import { groupedBy } from '../../model/grouped.ts';
 import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
+import { groupBy } from '../../model/lists.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { DEPLOY_SCRIPT_NAME, isWithin } from '../shared/repository-files.ts';
 import { declarationsIn } from './declared.ts';
@@ -31,7 +31,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
     .map((group) => ({ group, candidate: group.parts[0]?.candidate as Candidate }))
     .map((source) => ({ source, keys: sortKeysOf(source, repository, survey) }))
     .sort((a, b) => a.keys.map((key, i) => key - (b.keys[i] ?? 0)).find(Boolean) ?? 0);
-  return [...groupedBy(sorted, ({ source }) => source.candidate.path).values()].map(([{ source }]) => source);
+  return [...groupBy(sorted, ({ source }) => source.candidate.path).values()].map(([{ source }]) => source);
 }
 
 /** The user may also name what is not offered: a file that deploys manifests, a manifest, a folder or a pattern. */

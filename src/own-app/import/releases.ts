@@ -2,6 +2,7 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { RELEASE_NAME } from '../../model/import/protocol.ts';
+import { distinct } from '../../model/lists.ts';
 import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn, keyOf } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
@@ -16,7 +17,6 @@ import type { ChartOptions } from './chart-options.ts';
 import type { Target } from './declared.ts';
 import { type DeclaredCandidate, settingsOf } from './groups.ts';
 import { withoutTestHooks } from './manifests.ts';
-import { distinct } from './needs.ts';
 import { isLasting, placed, repeatedIn } from './source-objects.ts';
 import type { Built } from './steps.ts';
 import { fieldsOf } from './survey.ts';

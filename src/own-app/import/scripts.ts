@@ -1,11 +1,13 @@
 /** The assumption that a container is healthy although its scripts or probes fail in the model. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { fieldsAt, listAt } from '../../model/api/unvalidated.ts';
+import { distinct } from '../../model/lists.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
-import { type App, type Assumption, distinct, podSpecOf } from './needs.ts';
+import { type App, type Assumption, podSpecOf } from './needs.ts';
 import { hasScript, type Stuck } from './stuck.ts';
 import { fieldsOf, textsAt } from './survey.ts';
 

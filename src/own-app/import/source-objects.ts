@@ -1,8 +1,8 @@
 /** The objects that a source yields, and their namespaces. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { groupedBy } from '../../model/grouped.ts';
 import type { Omission } from '../../model/import/protocol.ts';
+import { groupBy } from '../../model/lists.ts';
 import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
@@ -59,7 +59,7 @@ export function builtOf(
 /** Helm deletes a hook before it creates the next one of that name. */
 export function repeatedIn(entries: readonly Entry[]): Omission[] {
   const lasting = entries.filter(({ object }) => !object.metadata.annotations?.['helm.sh/hook'] && !isAssumed(object));
-  return [...groupedBy(lasting, idOf).values()].flatMap(([{ object, path }, ...others]) =>
+  return [...groupBy(lasting, idOf).values()].flatMap(([{ object, path }, ...others]) =>
     others.some((one) => JSON.stringify(one.object) !== JSON.stringify(object))
       ? { why: 'rendered-twice', path, detail: `${object.kind} ${object.metadata.name}` }
       : [],

@@ -6,6 +6,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { valueAt } from '../../model/api/unvalidated.ts';
 import type { ImportStep, SourceLine } from '../../model/import/protocol.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
+import { distinct } from '../../model/lists.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { quoted, sh } from '../../model/text/shell-word.ts';
@@ -13,7 +14,7 @@ import { listsSecrets } from '../shared/dump-files.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../shared/repository-files.ts';
 import { ranksIn } from './apply-order.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
-import { type App, type Assumption, distinct } from './needs.ts';
+import type { App, Assumption } from './needs.ts';
 import { type Candidate, fieldsOf, NAMED } from './survey.ts';
 
 export interface Built extends Pick<Assumption, 'lastActs'> {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { isOutdated, whyUnschedulable } from './stuck.ts';
+import { whyUnschedulable } from '../../model/pods/pod-status.ts';
+import { isOutdated } from './stuck.ts';
 
 it.each([
   ['FailedScheduling', 'the object has been modified', undefined, true],

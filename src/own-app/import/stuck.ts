@@ -6,7 +6,7 @@ import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { Trouble } from '../../model/import/protocol.ts';
 import { keyIn } from '../../model/objects/keys.ts';
-import { podState } from '../../model/pods/pod-status.ts';
+import { podState, whyUnschedulable } from '../../model/pods/pod-status.ts';
 import { errorIn } from '../shared/start-errors.ts';
 import { fieldsOf } from './survey.ts';
 
@@ -67,10 +67,6 @@ function stuckIn(pod: Pod): readonly ContainerStatus[] {
   const unready = [...initContainerStatuses, ...containerStatuses].filter(({ ready }) => !ready);
   return podState(pod).look === 'running' ? containerStatuses : unready;
 }
-
-/** The scheduler's event keeps its first message when it is repeated, but the condition is up to date. */
-export const whyUnschedulable = (pod: Pick<Pod, 'status'>): string | undefined =>
-  pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
 
 function whyNotReady(cluster: SimulatedCluster, pod: Pod): string {
   const { name, namespace = '' } = pod.metadata;

@@ -1,7 +1,9 @@
 /** Finds the charts, kustomizations and folders of manifests in a repository. */
+
 import { parseYaml } from '../../engine/cluster.ts';
 import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import type { Repository, Source } from '../../model/import/protocol.ts';
+import { groupBy } from '../../model/lists.ts';
 import {
   ARCHIVE_NAME,
   baseNameOf,
@@ -248,12 +250,8 @@ function manifestsIn(
 ): { found: Candidate[]; whole?: readonly string[] } {
   const { headings, namesIn, taken } = context;
   const own = files.filter((path) => folderOf(path) === folder);
-  const below = new Map<string, string[]>();
-  for (const path of files.filter((one) => folderOf(one) !== folder)) {
-    const inner = path.slice(0, path.indexOf('/', folder === '.' ? 0 : folder.length + 1));
-    if (below.has(inner)) below.get(inner)?.push(path);
-    else below.set(inner, [path]);
-  }
+  const deeper = files.filter((one) => folderOf(one) !== folder);
+  const below = groupBy(deeper, (path) => path.slice(0, path.indexOf('/', folder === '.' ? 0 : folder.length + 1)));
   const inners = [...below].map(([inner, some]) => ({ inner, ...manifestsIn(inner, some, context) }));
   const found = inners.flatMap((inner) => inner.found);
   const single = own.map((path) => plain(path, [path], namesIn));

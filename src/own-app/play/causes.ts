@@ -13,7 +13,7 @@ import type { DrillFailure, Standing, Survey } from '../../model/drill/survey.ts
 import { labelsLacking, labelsLeftToApp } from '../../model/network/selected-workloads.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
-import { podState } from '../../model/pods/pod-status.ts';
+import { podState, whyUnschedulable } from '../../model/pods/pod-status.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 import { dataLostBy } from './data.ts';
 import { awaitsDisk, budgetAgainst, whyUnplaced } from './diagnosed.ts';
@@ -28,7 +28,6 @@ import {
   podsByWorkload,
   probeDelayOf,
   refusalOf,
-  refusalOfNodes,
   replicasOf,
   reported,
   type Shortfall,
@@ -383,7 +382,7 @@ export class Evidence {
   /** What keeps its new pod from a node or from its disk, as the diagnosis sees it. */
   #obstacleOf({ workload, waiting }: Shortfall): Fate | undefined {
     if (waiting === undefined) return undefined;
-    if (refusalOfNodes(waiting) !== undefined) return whyUnplaced(this.#cluster, waiting);
+    if (whyUnschedulable(waiting) !== undefined) return whyUnplaced(this.#cluster, waiting);
     if (!awaitsDisk(this.#cluster, waiting)) return undefined;
     const shared = this.#isPowerLoss ? [] : sharedVolumesIn(this.#cluster, this.#workloads);
     const isShared = shared.some(({ kind, workloads }) => kind === 'claim' && workloads.includes(workload));

@@ -1,5 +1,7 @@
 /** How each kind of failure is caused, and when it has run its course. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { hasCondition } from '../../model/api/conditions.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import type { DrillFailure, FailureKind } from '../../model/drill/survey.ts';
@@ -71,9 +73,7 @@ const COURSES: Readonly<Record<FailureKind, (cluster: SimulatedCluster, target: 
 
 function powerLoss(cluster: SimulatedCluster, kind: string, target: string, nodes: readonly string[]): Course {
   const isNoticed = (name: string): boolean =>
-    !(cluster.get('Node', '', name) as Node | undefined)?.status?.conditions?.some(
-      ({ type, status }) => type === 'Ready' && status === 'True',
-    );
+    !hasCondition(cluster.get('Node', '', name) as Node | undefined, 'Ready');
   return {
     acts: [{ act: 'inject', fault: { kind, target } }],
     nodes,

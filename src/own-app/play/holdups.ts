@@ -1,4 +1,5 @@
 /** What keeps the new pod of a workload from starting. Once it has started, the end of a run no longer shows that. */
+import { hasCondition } from '../../model/api/conditions.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import type { Cause, Holdup } from '../../model/drill/rows.ts';
@@ -12,9 +13,7 @@ export function holdupOf(pod: Pod): Holdup | undefined {
   if (isBeingDeleted(pod)) return undefined;
   if (pod.spec.nodeName === undefined) return 'node';
   const { text, restarts } = podState(pod);
-  const isMounted = pod.status?.conditions?.some(
-    ({ type, status }) => type === 'PodReadyToStartContainers' && status === 'True',
-  );
+  const isMounted = hasCondition(pod, 'PodReadyToStartContainers');
   if (!isMounted) return 'mount';
   if (text.startsWith('Init:')) return 'init';
   if (restarts > 0 || /CrashLoop|^Error/.test(text)) return 'crash';

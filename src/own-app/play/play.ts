@@ -2,13 +2,14 @@
 
 import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Losses } from '../../model/drill/rows.ts';
 import type { DrillFailure, Survey } from '../../model/drill/survey.ts';
+import { whyUnschedulable } from '../../model/pods/pod-status.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
 import { Evidence } from './causes.ts';
 import type { Copy } from './copy.ts';
 import { withDiagnoses } from './diagnosed.ts';
 import { courseOf } from './failures.ts';
 import { newestBreaks, startUsers } from './traffic.ts';
-import { refusalOfNodes, type Shortfall, shortfallsAmong } from './workloads.ts';
+import { type Shortfall, shortfallsAmong } from './workloads.ts';
 
 /** Short enough to see whether the pod that lost a request was starting or stopping. */
 const STEP_MS = 250;
@@ -55,7 +56,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   const isPlanned = failure.kind === 'drain' || failure.kind === 'rollout';
   const needed = healthy.filter((key) => !survey.unreached.includes(key));
   const isAwaited = ({ workload, waiting }: Shortfall): boolean =>
-    needed.includes(workload) || waiting === undefined || refusalOfNodes(waiting) !== undefined;
+    needed.includes(workload) || waiting === undefined || whyUnschedulable(waiting) !== undefined;
   const isBack = (): boolean => course.isOver() && !(isPlanned && shortfallsAmong(cluster, healthy).some(isAwaited));
   const end = failedAt + (LONGEST_SECONDS + PATIENCE_SECONDS) * 1000;
   let lost = 0;

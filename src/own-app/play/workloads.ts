@@ -1,15 +1,17 @@
 /** The workloads of an app, and the state of their pods. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { conditionOf } from '../../model/api/conditions.ts';
 import type { DaemonSet, Deployment, Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import type { Unready } from '../../model/drill/survey.ts';
+import { groupBy } from '../../model/lists.ts';
 import { isMeantToRun, ownersOfSelectedPods, workloadsBehind } from '../../model/network/service-workloads.ts';
 import { isAssumed } from '../../model/objects/assumed.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { podState } from '../../model/pods/pod-status.ts';
+import { hasEnded, podState, whyUnschedulable } from '../../model/pods/pod-status.ts';
 import { errorIn } from '../shared/start-errors.ts';
 import { whyUnplaced } from './diagnosed.ts';
 
@@ -45,13 +47,8 @@ export function workloadOf(cluster: SimulatedCluster, pod: Pod): string {
 export type PodsByWorkload = ReadonlyMap<string, readonly Pod[]>;
 
 export function podsByWorkload(cluster: SimulatedCluster): PodsByWorkload {
-  const groups = new Map<string, Pod[]>();
-  for (const pod of cluster.list('Pod') as Pod[]) {
-    if (/Succeeded|Failed/.test(pod.status?.phase ?? '')) continue;
-    const key = workloadOf(cluster, pod);
-    groups.set(key, [...(groups.get(key) ?? []), pod]);
-  }
-  return groups;
+  const pods = (cluster.list('Pod') as Pod[]).filter((pod) => !hasEnded(pod));
+  return groupBy(pods, (pod) => workloadOf(cluster, pod));
 }
 
 export const isReady = (pod: Pod): boolean =>
@@ -73,7 +70,7 @@ export const probeDelayOf = (workload: KubernetesObject): number =>
 
 /** Why the API server refuses its new pods, such as a quota. */
 export const refusalOf = (workload: Deployment | undefined): string | undefined =>
-  workload?.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message;
+  conditionOf(workload, 'ReplicaFailure')?.message;
 
 /** A workload that lacks a ready pod, or has one that is `waiting`. */
 export interface Shortfall extends Pick<Unready, 'workload' | 'ready' | 'wanted'> {
@@ -90,10 +87,6 @@ export function shortfallsAmong(cluster: SimulatedCluster, workloads: readonly s
     return ready >= wanted && waiting === undefined ? [] : { workload, ready, wanted, waiting };
   });
 }
-
-/** The scheduler's message, if it has found no node. */
-export const refusalOfNodes = (pod: Pod): string | undefined =>
-  pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
 
 /** With what Kubernetes says about it. */
 export function reported(cluster: SimulatedCluster, { waiting, ...counts }: Shortfall): Unready {
@@ -119,7 +112,7 @@ function whyWaiting(cluster: SimulatedCluster, pod: Pod): Omit<Unready, 'workloa
   const status = podState(pod).text;
   const error = errorOfCrash(cluster, pod);
   if (error) return { status, message: error, hasCrashed: true };
-  const refusal = refusalOfNodes(pod);
+  const refusal = whyUnschedulable(pod);
   if (refusal === undefined) return { status, message: lastWarning(cluster, keyIn(pod)) };
   const [message = ''] = refusal.split(/ (?:no new claims|preemption:)/);
   return { status, message, unschedulable: whyUnplaced(cluster, pod).fate };

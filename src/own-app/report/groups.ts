@@ -1,6 +1,6 @@
-import { groupedBy } from '../../model/grouped.ts';
+import { groupBy } from '../../model/lists.ts';
 
 /** In the order in which their first items come. */
 export const groupsOf = <T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] => [
-  ...groupedBy(items, keyOf).values(),
+  ...groupBy(items, keyOf).values(),
 ];

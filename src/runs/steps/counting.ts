@@ -1,5 +1,6 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { ContainerdState } from '../../engine/components/runtime/state.ts';
+import { hasCondition } from '../../model/api/conditions.ts';
 import type { EndpointSlice, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyOf } from '../../model/objects/keys.ts';
@@ -81,7 +82,7 @@ export function podsOf(
     // A drain leaves the pods of DaemonSets, and static pods, which their node owns.
     if (are === 'evictable')
       return !metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node');
-    const isReady = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
+    const isReady = hasCondition(pod, 'Ready');
     return [
       undefined,
       isReady ? 'ready' : 'unready',

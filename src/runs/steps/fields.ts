@@ -1,16 +1,15 @@
 /** The `where` of a condition: paths into an object, and tests of what is found there. */
+
 import { parseImageReference } from '../../engine/cluster.ts';
 import { compareQuantities, parseQuantity } from '../../model/api/quantity.ts';
 import type { FieldTest, Range, Scalar, Where } from '../../model/steps/conditions.ts';
+import { containsAll } from '../../model/steps/typed-line.ts';
 
 export function isWithin(value: number, range: Range = '1..'): boolean {
   if (typeof range === 'number') return value === range;
   const [least, most = least] = range.split('..');
   return value >= Number(least) && (most === '' || value <= Number(most));
 }
-
-export const containsAll = (text: string, wanted: FieldTest['contains'] = []): boolean =>
-  [wanted].flat().every((part) => text.includes(String(part)));
 
 /** The first field at a path. */
 export const fieldAt = (object: unknown, path: string): unknown => valuesAt(object, path.split('.'))[0];

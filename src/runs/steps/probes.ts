@@ -1,9 +1,11 @@
 /** Conditions that look beyond the API's objects. What would change the cluster is done in a copy of it. */
+
 import type { SimulatedCluster, TestedRequest } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { containsAll } from '../../model/steps/typed-line.ts';
 import { podsOf } from './counting.ts';
-import { containsAll, isWithin } from './fields.ts';
+import { isWithin } from './fields.ts';
 import { startTrialPod } from './trial-pod.ts';
 import { withoutEscapes } from './typed-commands.ts';
 

@@ -1,10 +1,11 @@
 /** The condition `ran`, which goes by the shell's own record of the commands that it has run. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { RanCommand, RanLine } from '../../model/protocol/ran-line.ts';
 import { isClient, isRunOf, partsOf } from '../../model/steps/command-words.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { isDryRunLine, PLAIN_ERROR } from '../../model/steps/printed-lines.ts';
-import { containsAll } from './fields.ts';
+import { containsAll, unquoted } from '../../model/steps/typed-line.ts';
 import { ranLinesSince, type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
 
 /** A command that goes on, such as a watch, counts once it has had this long to fail. */
@@ -54,8 +55,6 @@ function outputOf(cluster: SimulatedCluster, terminal: string, line: RanLine, ne
 }
 
 const PRINTERS = ['echo', 'printf'];
-
-const unquoted = (text: string): string => text.replace(/['"\\]/g, '');
 
 /** The output without the lines that show nothing: what was echoed as it was typed, and what a dry run would do. */
 function evidenceIn(output: string, { text, commands }: RanLine, { ran = '', contains, strict }: Condition): string {

@@ -1,5 +1,6 @@
 import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { sum } from '../../model/lists.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
 import { type LineSummary, summaryOf } from '../../model/protocol/ran-line.ts';
 import {
@@ -41,7 +42,6 @@ import {
 /** Lessons type at a terminal of their own: the reader's stays free. */
 export const TERMINAL = 'lesson';
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 const percentOf = (shares: readonly number[]): number => Math.round(100 * Math.max(0, ...shares));
 const partOf = (address: string): string => address.slice(0, address.indexOf('@'));
 

@@ -1,10 +1,10 @@
 /** The parts of a figure that have no place on the map. Cards stand in two columns, or in one on a phone, above the strips. */
 
 import { isStrip, PADDING, stripHeight, WIDE_FROM } from '../../model/figures/size.ts';
+import { groupBy } from '../../model/lists.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import type { Focus } from '../kit/focus.ts';
 import { type Rect, rect } from '../kit/geometry.ts';
-import { groupBy } from '../kit/group-by.ts';
 import type { Box, Mark } from '../kit/scene.ts';
 import { placed } from '../kit/sheet/marks.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';

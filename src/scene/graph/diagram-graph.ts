@@ -6,6 +6,7 @@ import { listedIn } from '../../model/apps/calls.ts';
 import { pastJobsIn } from '../../model/apps/past-jobs.ts';
 import { releaseOf } from '../../model/helm/helm-release.ts';
 import { LEFT_OUT } from '../../model/import/left-out.ts';
+import { groupBy } from '../../model/lists.ts';
 import { isCustomRoute } from '../../model/network/route-rules.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
@@ -82,11 +83,7 @@ const isTurnedOff = (one: KubernetesObject, customs: readonly KubernetesObject[]
 
 /** One part for each kind in a namespace. */
 function customParts(customs: readonly KubernetesObject[]): Part[] {
-  const groups = new Map<string, KubernetesObject[]>();
-  for (const one of customs) {
-    const id = keyOf(one.kind, one.metadata.namespace, '');
-    groups.set(id, [...(groups.get(id) ?? []), one]);
-  }
+  const groups = groupBy(customs, ({ kind, metadata }) => keyOf(kind, metadata.namespace, ''));
   return [...groups].map(([id, all]) => {
     const { kind: name, namespace } = splitKey(id);
     const kind = WORDS.custom;

@@ -1,5 +1,6 @@
 /** Which workload each pod belongs to, with the colour and the version that every view gives it. */
 
+import { readyOf } from '../../model/api/conditions.ts';
 import type {
   ControllerRevision,
   Node,
@@ -170,10 +171,6 @@ export class Apps {
 export function isOutOfTouch(state: ClusterState, node: string): boolean {
   return state.machine(node)?.powered === false || readyOf(state.object<Node>(`Node//${node}`)) === 'Unknown';
 }
-
-/** The status of a node's Ready condition. */
-export const readyOf = (node: Node | undefined): string | undefined =>
-  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 /** The apps of the examples and lessons, by their place in `APP_COLOURS`. They choose first. */
 const USUAL = [

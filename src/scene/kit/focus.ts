@@ -3,6 +3,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Query } from '../../model/channel/query.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import type { LeftBySlides } from '../../model/protocol/detour.ts';
 import type { Repair } from '../../model/protocol/diagnosis.ts';
 import { isCommand } from '../../model/protocol/main-messages.ts';
@@ -201,11 +202,7 @@ interface StepRoles {
 }
 
 /** A step in a large cluster is about thousands of objects, and is drawn many times. */
-const stepRoles = new WeakMap<Step, StepRoles>();
-
-function rolesIn(step: Step): StepRoles {
-  const known = stepRoles.get(step);
-  if (known !== undefined) return known;
+const rolesIn = onceForEach((step: Step): StepRoles => {
   const acting = new Set(step.isOfRequests ? ['users'] : []);
   for (const address of step.actors) {
     const isOfNode = componentOf(address) === 'machine';
@@ -214,15 +211,13 @@ function rolesIn(step: Step): StepRoles {
   // The lanes already show which nodes and pods the requests reach.
   const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
   const kind = `${objects[0]?.split('/')[0]}/`;
-  const roles = {
+  return {
     acting,
     concerned: new Set(objects.map((key) => key.replace(/^Node\/\//, 'node/'))),
     subjects: new Set(objects.filter((key) => key.startsWith(kind))),
     written: new Set(step.messages.filter(isCommand).flatMap(kindWritten)),
   };
-  stepRoles.set(step, roles);
-  return roles;
-}
+});
 
 function kindWritten({ fact }: MessageView): string[] {
   if (fact?.say === 'binding-wanted') return ['Pod'];

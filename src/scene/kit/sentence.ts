@@ -1,5 +1,7 @@
 /** What is being told: the current step of the story, or a lesson's own sentence. */
+
 import { componentOf } from '../../model/machines/address.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import type { Beat } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
 import { componentName } from './components.ts';
@@ -23,13 +25,7 @@ export interface Line {
 const NUMBERED =
   'kubectl etcd scheduler controller-manager cloud-controller-manager kubelet containerd kube-proxy apiserver';
 
-const sentences = new WeakMap<Beat, Sentence>();
-
-export function sentenceOf(beat: Beat): Sentence {
-  const sentence = sentences.get(beat) ?? newSentence(beat);
-  sentences.set(beat, sentence);
-  return sentence;
-}
+export const sentenceOf = onceForEach(newSentence);
 
 /** A line is about the first of the step's components that it names. The first line is otherwise about whoever acts. */
 function newSentence(beat: Beat): Sentence {

@@ -1,12 +1,13 @@
 /** How machines, processes and pods are, in the words and signs that all views use. */
 
+import { readyOf } from '../../model/api/conditions.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { componentOf } from '../../model/machines/address.ts';
 import { DELETION_CANDIDATE, TO_BE_DELETED } from '../../model/machines/autoscaler-taints.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { type ComponentView, isLeader, viewOf } from '../../model/views/components.ts';
-import { isOutOfTouch, readyOf } from './apps.ts';
+import { isOutOfTouch } from './apps.ts';
 import { BAD, FAINT, WARN } from './colours.ts';
 import type { IconName } from './drawing/icons.ts';
 import { chip, either, group, type Item, icon, text } from './drawing/row.ts';

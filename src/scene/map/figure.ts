@@ -2,12 +2,12 @@
 
 import type { PersistentVolume } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
+import { groupBy } from '../../model/lists.ts';
 import type { MapLayer } from '../../model/map-layers.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { BAD, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
-import { groupBy } from '../kit/group-by.ts';
 import type { Scene } from '../kit/scene.ts';
 import { sceneOf } from '../kit/sheet/frame.ts';
 import { isKeptWaiting, isPreempted, takesRoom } from '../kit/sheet/scheduling.ts';

@@ -1,7 +1,7 @@
 /** The map as a table, for screen readers. */
 
+import { groupBy } from '../../model/lists.ts';
 import { splitKey } from '../../model/objects/keys.ts';
-import { groupBy } from '../kit/group-by.ts';
 import type { SceneTable } from '../kit/scene.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { serviceLabel } from './contents/bars.ts';

@@ -1,9 +1,9 @@
 /** Every wait has its ring. Which waits there are is read from the objects and from the kubelets. */
+import { readyOf } from '../../model/api/conditions.ts';
 import type { CronJob, Node, Pod } from '../../model/api/generated/types.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import { objectsOf } from '../../model/state/cluster-state.ts';
 import { virtualTime } from '../kit/api-time.ts';
-import { readyOf } from '../kit/apps.ts';
 import { bottom, centre } from '../kit/geometry.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import type { Watched } from '../testing/clusters.ts';

@@ -2,10 +2,10 @@
 
 import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Claim } from '../../engine/testing/story-agreement.ts';
+import { hasCondition } from '../../model/api/conditions.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
-import { hasCondition } from '../../model/pods/pod-status.ts';
 import type { Diagnosis, Finding, Symptom } from '../../model/protocol/diagnosis.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { APIService, APIServiceSpec } from '../../../model/api/generated/types.ts';
 import { checkLabel1035, checkPathSegment, checkPortNumber, checkSubdomain } from '../../../model/api/names.ts';
 import { fill, mapField, put } from '../share.ts';
@@ -66,7 +67,7 @@ function validateBackend(
 
 function cells(given: APIService, now: number): Cell[] {
   const { service } = given.spec;
-  const { status = 'Unknown', reason } = given.status?.conditions?.find(({ type }) => type === 'Available') ?? {};
+  const { status = 'Unknown', reason } = conditionOf(given, 'Available') ?? {};
   return [
     given.metadata.name,
     service ? `${service.namespace}/${service.name}` : 'Local',

@@ -1,8 +1,9 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { FieldReader } from '../field-reader.ts';
 import { parseJson } from '../json.ts';
-import { DecodeError, describe, isRecord } from '../scalars.ts';
+import { DecodeError, describe } from '../scalars.ts';
 import { badRequest, invalidStatus } from '../status.ts';
 import { KINDS } from './index.ts';
 import type { CustomKind } from './kind.ts';
@@ -51,7 +52,7 @@ export function decode(endpoint: KindInfo, body: unknown, options: DecodeOptions
     value = json.value;
     duplicates = json.duplicates;
   }
-  if (!isRecord(value)) {
+  if (!isFields(value)) {
     const text = typeof body === 'string' ? body : JSON.stringify(body);
     const found = `json: cannot unmarshal ${describe(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
     return unrecognized(endpoint, `couldn't get version/kind; json parse error: ${found}`, text);
@@ -109,7 +110,7 @@ function checkCustomKind(endpoint: KindInfo, body: Record<string, unknown>): Sta
       `the API version in the data (${apiVersion}) does not match the expected API version (${apiVersionOf(endpoint)})`,
     );
   if (kind === endpoint.kind) return undefined;
-  const name = isRecord(body.metadata) ? String(body.metadata.name ?? '') : '';
+  const name = isFields(body.metadata) ? String(body.metadata.name ?? '') : '';
   return invalidStatus(String(kind), endpoint.group, name, [
     { type: 'Invalid', field: 'kind', value: kind, detail: `must be ${endpoint.kind}` },
   ]);

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { fill, mapField, put } from '../share.ts';
@@ -64,7 +65,7 @@ function cells(node: Node, now: number, version?: string): Cell[] {
 }
 
 function statusText(node: Node): string {
-  const ready = node.status?.conditions?.find((condition) => condition.type === 'Ready');
+  const ready = conditionOf(node, 'Ready');
   const text = ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady';
   return node.spec?.unschedulable ? `${text},SchedulingDisabled` : text;
 }

@@ -1,3 +1,4 @@
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type {
   DeleteOptions,
   Eviction,
@@ -91,7 +92,7 @@ function spend(
 ): Pick<Write, 'compare' | 'operations'> | { status: Status } | undefined {
   const { metadata, spec, status } = budget;
   const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0, disruptedPods = {} } = status ?? {};
-  const ready = pod.status?.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True');
+  const ready = hasCondition(pod, 'Ready');
   if (!ready) {
     if (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return undefined;
     if (currentHealthy >= desiredHealthy && desiredHealthy > 0) return undefined;

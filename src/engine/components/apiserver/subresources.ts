@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isRecord } from '../../api/scalars.ts';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
 import { isFlagSet } from '../../api/strconv.ts';
 import { part } from '../../kernel/parts.ts';
@@ -65,7 +65,7 @@ export function handleSubresource(given: Handling): Result {
 
 /** What admission sees of a request: its body, or for a connection its options. */
 function bodyOf({ request: { body, query = {} }, info }: Handling, kind: string): KubernetesObject | undefined {
-  if (!CONNECTS.test(info.subresource)) return isRecord(body) ? (body as unknown as KubernetesObject) : undefined;
+  if (!CONNECTS.test(info.subresource)) return isFields(body) ? (body as unknown as KubernetesObject) : undefined;
   const streams = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isFlagSet(query[name]));
   const { container, command } = query;
   const options = { ...Object.fromEntries(streams.map((name) => [name, true])), ...(container && { container }) };

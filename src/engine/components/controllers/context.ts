@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { type Involved, involvedOf, recordEvent } from '../../api/client/events.ts';
 import { call } from '../../api/client/index.ts';
@@ -126,10 +127,6 @@ export class Context implements ControllerContext {
 }
 
 /** Every request gets the very same string, which the API server then hashes only once. */
-const accounts = new WeakMap<Controller, string>();
-
-function accountOf(controller: Controller): string {
-  if (!accounts.has(controller))
-    accounts.set(controller, `system:serviceaccount:kube-system:${controller.serviceAccount ?? controller.name}`);
-  return accounts.get(controller) as string;
-}
+const accountOf = onceForEach(
+  ({ serviceAccount, name }: Controller): string => `system:serviceaccount:kube-system:${serviceAccount ?? name}`,
+);

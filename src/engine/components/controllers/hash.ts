@@ -1,4 +1,4 @@
-const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
+import { SUFFIX_ALPHABET } from '../../../model/api/names.ts';
 
 /**
  * Hash of a pod template for `pod-template-hash` and `controller-revision-hash`: FNV-1a of 32 bits in upstream's
@@ -15,7 +15,7 @@ export function computeHash(template: unknown, collisionCount: number | undefine
 /** Each byte becomes a letter that cannot spell a bad word. */
 function encode(digits: string): string {
   let text = '';
-  for (let i = 0; i < digits.length; i++) text += ALPHABET[digits.charCodeAt(i) % ALPHABET.length];
+  for (let i = 0; i < digits.length; i++) text += SUFFIX_ALPHABET[digits.charCodeAt(i) % SUFFIX_ALPHABET.length];
   return text;
 }
 

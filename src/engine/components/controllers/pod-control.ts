@@ -1,5 +1,6 @@
 import type { Pod, PodCondition, PodTemplateSpec } from '../../../model/api/generated/types.ts';
 import { controllerReference, type KubernetesObject } from '../../../model/api/object.ts';
+import { hasEnded } from '../../../model/pods/pod-status.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
 import { isSuccess } from '../../api/client/messages.ts';
 import { timeOf, toRFC3339 } from '../../api/time.ts';
@@ -82,14 +83,9 @@ export function isNamespaceTerminating(answer: Answer): boolean {
   return details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
 }
 
-export function isFinished(pod: Pod): boolean {
-  const phase = pod.status?.phase;
-  return phase === 'Succeeded' || phase === 'Failed';
-}
-
 /** A pod that counts as a replica: neither finished nor being deleted. */
 export function isActive(pod: Pod): boolean {
-  return pod.metadata.deletionTimestamp === undefined && !isFinished(pod);
+  return pod.metadata.deletionTimestamp === undefined && !hasEnded(pod);
 }
 
 function readyCondition(pod: Pod): PodCondition | undefined {

@@ -3,7 +3,15 @@ import type { ProxyNode } from '../../os/network/fragments.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
-import { type Chain, DEFAULT_RULE_CONFIG, type Match, type PortRules, type Rule, type RuleConfig } from './rules.ts';
+import {
+  type Chain,
+  comment,
+  DEFAULT_RULE_CONFIG,
+  type Match,
+  type PortRules,
+  type Rule,
+  type RuleConfig,
+} from './rules.ts';
 
 /** A table of the kernel: built-in chains first, then the others by name, as iptables-save lists them. */
 export interface Table<Name = 'nat' | 'filter'> {
@@ -156,10 +164,6 @@ function appendChain(lines: string[], chain: Chain): void {
 }
 
 const NEW: Match = { match: 'conntrack', states: 'NEW' };
-
-function comment(text: string): Match {
-  return { match: 'comment', text };
-}
 
 function natTable(ports: readonly PortRules[], { config, node, proxy, kubelet, cni = [] }: TableOptions): Table {
   const portals: Rule[] = proxy ? [{ matches: [comment('kubernetes service portals')], jump: 'KUBE-SERVICES' }] : [];

@@ -173,7 +173,7 @@ function chainNames({ name, protocol }: ServicePort): ChainNames {
 const TO_LOCAL: Match = { match: 'addrtype', side: 'dst' };
 const FROM_LOCAL: Match = { match: 'addrtype', side: 'src' };
 
-function comment(text: string): Match {
+export function comment(text: string): Match {
   return { match: 'comment', text };
 }
 

@@ -1,5 +1,6 @@
 import type { NodeStatus } from '../../../model/api/generated/types.ts';
 import { compareQuantities, subtractQuantities } from '../../../model/api/quantity.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { settingsOf } from './settings.ts';
 import type { KubeletConfig } from './state.ts';
 
@@ -10,14 +11,8 @@ export interface NodeResources {
   readonly allocatable: Amounts;
 }
 
-const known = new WeakMap<KubeletConfig, NodeResources>();
-
 /** What the machine has, and how much of it pods may request. Source: pkg/kubelet/nodestatus/setters.go (MachineInfo) */
-export function machineResources(config: KubeletConfig): NodeResources {
-  const resources = known.get(config) ?? measure(config);
-  known.set(config, resources);
-  return resources;
-}
+export const machineResources = onceForEach(measure);
 
 function measure(config: KubeletConfig): NodeResources {
   const { cpu, memory, ephemeralStorage, pods } = config;

@@ -1,5 +1,6 @@
 import type { Container, EnvVar, Pod, Service } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { sharingEqual } from '../../api/share.ts';
 import type { EnvVariable } from '../../os/cri/messages.ts';
 import { machineResources } from './allocatable.ts';
@@ -189,18 +190,13 @@ function serviceEnvironment({ state }: Kubelet, pod: Pod): readonly EnvVariable[
 }
 
 const sharedList = sharingEqual<readonly EnvVariable[]>();
-const variablesByService = new WeakMap<Service, EnvVariable[]>();
 
 /** All kubelets have the same Services, and so share their variables. */
-function variablesOf(service: Service): readonly EnvVariable[] {
-  let list = variablesByService.get(service);
-  if (list === undefined) {
-    list = [];
-    addService(list, service);
-    variablesByService.set(service, list);
-  }
+const variablesOf = onceForEach((service: Service): readonly EnvVariable[] => {
+  const list: EnvVariable[] = [];
+  addService(list, service);
   return list;
-}
+});
 
 function addService(list: EnvVariable[], { metadata, spec }: Service): void {
   const { clusterIP, ports = [] } = spec;

@@ -1,4 +1,5 @@
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
+import { groupBy } from '../../../model/lists.ts';
 import type { DiskUsage, ListPodStats, ListPodStatsResponse, MemoryNotification } from '../../os/cri/messages.ts';
 import { after, callRuntime, type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';
@@ -68,8 +69,7 @@ export function statsMeasured(k: Kubelet, { availableBytes, containers, error }:
   after(k, 'eviction', HOUSEKEEPING_MS, true);
   if (met === undefined) return;
   nodeEvent(k, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
-  const used = new Map<string, Usage[]>();
-  for (const usage of containers) used.set(usage.podUid, [...(used.get(usage.podUid) ?? []), usage]);
+  const used = groupBy(containers, ({ podUid }) => podUid);
   const running = [...state.pods.values()].filter(({ uid }) => used.has(uid));
   const victim = firstVictim(running, ({ uid, pod }) => total(used.get(uid)) - podRequests(pod).memoryBytes);
   if (victim === undefined) return;

@@ -1,12 +1,11 @@
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
+import { sum } from '../../../model/lists.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import type { DiskUsage } from '../../os/cri/messages.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
 
 const limitOf = ({ resources }: Container): string | undefined => resources?.limits?.['ephemeral-storage'];
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
-
 /** The lowest limit for anything that a pod writes; undefined if it has none. */
 export function lowestStorageLimit(pod: Pod): number | undefined {
   let lowest: number | undefined;

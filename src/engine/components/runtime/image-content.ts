@@ -1,3 +1,4 @@
+import { onceForEach } from '../../../model/once-for-each.ts';
 import type { Mount } from '../../os/cri/messages.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { directories, type Tree, treeOf } from '../../os/shell/disk.ts';
@@ -70,19 +71,15 @@ const FROM_KUBELET = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
 const IN_SHELL = /^(break|continue|disown|hash|let|read|shopt|ulimit|umask)$/;
 const MORE_DIRECTORIES = 'media mnt opt run sbin srv usr/local/bin usr/share var/lib var/log var/tmp';
 
-const trees = new WeakMap<Image, Tree>();
-
 /** What is known of an image's files. */
-export function imageTree(image: Image): Tree {
-  const known = trees.get(image);
-  if (known) return known;
+export const imageTree = onceForEach((image: Image): Tree => {
   if (image.isArtifact) return treeOf(image.files);
   const { system = 'debian', files } = image;
   const programs =
     image.system && image.hasShell
       ? [...SYSTEMS[system]].filter((name) => /^[a-z]/.test(name) && !IN_SHELL.test(name))
       : [];
-  const tree = treeOf({
+  return treeOf({
     ...directories(
       `${DIRECTORIES} ${system === 'busybox' ? '' : MORE_DIRECTORIES} ${system === 'debian' ? 'boot' : ''}`,
     ),
@@ -94,9 +91,7 @@ export function imageTree(image: Image): Tree {
       }),
     ...files,
   });
-  trees.set(image, tree);
-  return tree;
-}
+});
 
 /** Whether a mount puts a directory over a file of the image, or a file over a directory: a `subPath` too few, or too many. */
 export function isOfAnotherType({ containerPath, files }: Mount, image: Image): boolean {

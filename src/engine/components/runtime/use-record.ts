@@ -1,6 +1,7 @@
 /** What containers have used lately, for the pictures. Nothing is kept for a container whose use has never changed. */
+
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { extended } from '../../api/share.ts';
-import { onceForEach } from '../../kernel/once-for-each.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState, UseRecord, UseSample } from './state.ts';

@@ -5,6 +5,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Repair } from '../../../model/protocol/diagnosis.ts';
 import type { CauseFacts, FindingFact, ProbeKind } from '../../../words/facts.ts';
 import { timeOf } from '../../api/time.ts';
@@ -31,11 +32,6 @@ const SLACK_MS = 5_000;
 const SHORT_RUN_MS = 10_000;
 const ROOMY_LIMIT = '256Mi';
 const LIMIT_FACTORS = [2, 8, 32];
-
-export const statusesOf = ({ status }: Pod): ContainerStatus[] => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
-];
 
 export function whyImageIsMissing({ exam, pod, workload }: Patient, image: string, isInvalid: boolean): Cause {
   const subject = keyIn(workload);

@@ -1,7 +1,7 @@
 import type { EndpointSlice, Event, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { ActiveFault, HealthLine, UsersView } from '../../../model/cluster.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
@@ -60,7 +60,7 @@ export class Examination implements PodSurroundings {
       const placed = this.list<Pod>('Pod').filter(({ spec }) => spec.nodeName !== undefined);
       const kindOf = (pod: Pod): string =>
         `${controllerOf(pod)?.uid ?? keyIn(pod)} ${JSON.stringify(pod.metadata.labels)}`;
-      this.#placedSample = [...groupedBy(placed, kindOf).values()].map(([first]) => first as Pod);
+      this.#placedSample = [...groupBy(placed, kindOf).values()].map(([first]) => first as Pod);
     }
     return this.#placedSample;
   }
@@ -83,7 +83,7 @@ export class Examination implements PodSurroundings {
 
   /** The objects of a kind whose controller this is. */
   ownedBy<T extends KubernetesObject>(owner: KubernetesObject, kind: string): readonly T[] {
-    const byOwner = this.#children.get(kind) ?? groupedBy(this.list(kind), (one) => controllerOf(one)?.uid ?? '');
+    const byOwner = this.#children.get(kind) ?? groupBy(this.list(kind), (one) => controllerOf(one)?.uid ?? '');
     this.#children.set(kind, byOwner);
     return (byOwner.get(owner.metadata.uid ?? '-') ?? []) as readonly T[];
   }
@@ -105,7 +105,7 @@ export class Examination implements PodSurroundings {
   }
 
   slicesOf(service: string): readonly EndpointSlice[] {
-    this.#slices ??= groupedBy(this.list<EndpointSlice>('EndpointSlice'), ({ metadata }) =>
+    this.#slices ??= groupBy(this.list<EndpointSlice>('EndpointSlice'), ({ metadata }) =>
       keyOf('Service', metadata.namespace, metadata.labels?.['kubernetes.io/service-name'] ?? ''),
     );
     return this.#slices.get(service) ?? [];

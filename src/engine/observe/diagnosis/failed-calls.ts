@@ -1,8 +1,10 @@
 /** Why a call has failed: by what has stopped its request, or else by what is wrong with the Service that it calls. */
+
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { ContainerStatus, Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Failure, SlowedBy } from '../../../model/views/users.ts';
 import { timeOf } from '../../api/time.ts';
 import { networkOf } from '../../packets/machine-network.ts';
@@ -17,7 +19,7 @@ import {
   titleOf,
 } from './cause.ts';
 import { whyNobodyLeads, whyProcessIsDown } from './components.ts';
-import { statusesOf, whyContainerEnded } from './containers.ts';
+import { whyContainerEnded } from './containers.ts';
 import { type Endpoint, type Examination, RECENT_MS, readyIn } from './examination.ts';
 import { causeOfFault, faultBetween, machineKey } from './faults.ts';
 import { whyRulesAreOld, whyWatchHangs } from './infrastructure.ts';

@@ -2,8 +2,9 @@
  * The diagnosis. It collects what is not as it was asked for, traces each symptom to its cause, and makes one finding of
  * the symptoms that share a cause.
  */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import {
   type Diagnosis,
@@ -65,7 +66,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
     traced.push(...observeOtherFaults(exam, traced));
   }
   // The sort is stable, so the groups are in the order of their most harmful observations.
-  const groups = groupedBy(traced.sort(mostHarmfulFirst), ({ cause }) => idOf(cause));
+  const groups = groupBy(traced.sort(mostHarmfulFirst), ({ cause }) => idOf(cause));
   return {
     apps,
     findings: [...groups].map(([id, same]) => findingOf(id, same, graph)),
@@ -123,7 +124,7 @@ function findingOf(id: string, same: readonly Observation[], graph: () => CallGr
 const detailId = (fact: FindingFact): string => (/refused|operator/.test(fact.say) ? JSON.stringify(fact) : fact.say);
 
 function distinct<T>(items: readonly T[], idOfItem: (item: T) => string): T[] {
-  return [...groupedBy(items, idOfItem).values()].map(([first]) => first as T);
+  return [...groupBy(items, idOfItem).values()].map(([first]) => first as T);
 }
 
 function chainOf(

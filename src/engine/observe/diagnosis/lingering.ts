@@ -1,9 +1,11 @@
 /** Why a pod is not ready, where none of the common reasons applies. */
+
+import { hasCondition } from '../../../model/api/conditions.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { timeOf } from '../../api/time.ts';
 import { type Cause, conditionOf, titleOf } from './cause.ts';
-import { type Patient, statusesOf, whyContainerCannotStart } from './containers.ts';
+import { type Patient, whyContainerCannotStart } from './containers.ts';
 import { quoteOfContainer, shortened } from './logs.ts';
 
 const SLOW_INIT_MS = 30_000;

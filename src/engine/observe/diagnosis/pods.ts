@@ -1,10 +1,11 @@
 /** Follows the reason why a pod waits to its cause. */
 
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { callsOf } from '../../../model/apps/app-map.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { type PodWait, whyContainerFails, whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import { calledService } from '../../../model/traffic/requests.ts';
 import type { FindingFact } from '../../../words/facts.ts';
@@ -15,7 +16,6 @@ import { type Cause, conditionOf, type FailedCall, reachedThrough, titleOf, with
 import { whyApiFails, whyNobodyLeads, whyNodeFails, whyProcessIsDown } from './components.ts';
 import {
   type Patient,
-  statusesOf,
   tinyLimitOf,
   whyContainerCannotStart,
   whyContainerEnded,

@@ -1,15 +1,16 @@
 /** Which workloads lack pods, and why. */
+
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Deployment, Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { kindsWhere, traitsOf } from '../../../model/objects/kinds.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Harm } from '../../../model/protocol/diagnosis.ts';
 import type { Fact } from '../../../words/facts.ts';
 import { whyPodsAreMissing } from './admission.ts';
 import { type Cause, idOf, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
-import { statusesOf } from './containers.ts';
 import type { Examination } from './examination.ts';
 import { whyPodFails } from './pods.ts';
 import { deleting, inTurn, replicaSetsOf, resuming, rollingBack } from './repairs.ts';
@@ -152,7 +153,7 @@ const replacesOldPods = (exam: Examination, workload: KubernetesObject): boolean
 
 /** Each cause once. Pods on one node are alike, so the sample takes one from each node first. */
 export function causesAmong(exam: Examination, workload: KubernetesObject, pods: readonly Pod[]): Cause[] {
-  const byNode = [...groupedBy(pods, ({ spec }) => spec.nodeName ?? '').values()];
+  const byNode = [...groupBy(pods, ({ spec }) => spec.nodeName ?? '').values()];
   const sample = [...byNode.flatMap((same) => same.slice(0, 1)), ...byNode.flatMap((same) => same.slice(1, 3))];
   const causes = new Map<string, Cause>();
   for (const pod of sample.slice(0, MOST_EXAMINED))

@@ -1,8 +1,9 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
-import { IMAGE_FAILURES } from '../../../model/pods/pod-status.ts';
+import { IMAGE_FAILURES, statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { Fact, Speaker, UnreadyPod } from '../../../words/facts.ts';
-import { condition, startsDeletion, statusesOf } from './statuses.ts';
+import { startsDeletion } from './statuses.ts';
 import { type Meaning, QUIET, type Write } from './write.ts';
 
 /** The account of the controllers that act when a node does not answer. */
@@ -31,11 +32,11 @@ export function ofPod({ who, before, after }: Write<Pod>): Meaning {
 
 function ofStatus(who: Speaker, old: Pod, object: Pod): Meaning {
   const pod = object.metadata.name;
-  const { status, message } = condition(object, 'PodScheduled') ?? {};
-  if (status === 'False' && condition(old, 'PodScheduled')?.message !== message)
+  const { status, message } = conditionOf(object, 'PodScheduled') ?? {};
+  if (status === 'False' && conditionOf(old, 'PodScheduled')?.message !== message)
     return { what: 'pod-waits', detail: message, caption: { say: 'pod-unplaceable', pod, message: message ?? '' } };
-  const was = condition(old, 'Ready')?.status;
-  const is = condition(object, 'Ready')?.status;
+  const was = conditionOf(old, 'Ready')?.status;
+  const is = conditionOf(object, 'Ready')?.status;
   if (was !== 'True' && is === 'True') return { what: 'pod-ready', caption: { say: 'pod-ready', who, pod } };
   if (was === 'True' && is === 'False') {
     const why = who === NODE_CONTROLLER ? ({ because: 'node-silent' } as const) : notReady(object);
@@ -55,7 +56,7 @@ function ofStatus(who: Speaker, old: Pod, object: Pod): Meaning {
 /** Why a pod is not ready, by its containers. */
 function notReady(pod: Pod): UnreadyPod {
   const status = pod.status?.containerStatuses?.find(({ ready }) => !ready);
-  if (status === undefined) return { because: 'condition', message: condition(pod, 'Ready')?.message };
+  if (status === undefined) return { because: 'condition', message: conditionOf(pod, 'Ready')?.message };
   const { name: container, state } = status;
   if (state?.terminated !== undefined) return { because: 'ended', container, exitCode: state.terminated.exitCode };
   return { because: state?.waiting === undefined ? 'probe' : 'not-running', container };

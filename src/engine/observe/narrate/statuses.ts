@@ -1,21 +1,5 @@
-import type {
-  Container,
-  ContainerStatus,
-  Deployment,
-  EndpointSlice,
-  Node,
-  Pod,
-  PodCondition,
-} from '../../../model/api/generated/types.ts';
+import type { Container, EndpointSlice } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-
-export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
-];
-
-export const condition = (object: Pod | Node | Deployment, type: string): PodCondition | undefined =>
-  (object.status?.conditions as readonly PodCondition[] | undefined)?.find((entry) => entry.type === type);
 
 export const imagesOf = (containers: readonly Container[] | undefined): string =>
   (containers ?? []).map(({ image }) => image).join(', ');

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type {
   Deployment,
   EndpointSlice,
@@ -12,7 +13,7 @@ import type { Fact, Speaker } from '../../../words/facts.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
 import { milestoneOf } from './milestones.ts';
 import { ofPod } from './pods.ts';
-import { condition, imagesOf, readyIn, startsDeletion } from './statuses.ts';
+import { imagesOf, readyIn, startsDeletion } from './statuses.ts';
 import { WORKLOAD_WRITES } from './workloads.ts';
 import { type Meaning, QUIET, type Write } from './write.ts';
 
@@ -80,8 +81,8 @@ function ofNode({ who, before, after }: Write<Node>): Meaning | undefined {
   if (after === undefined) return undefined;
   if (before === undefined) return { what: 'node-joined', caption: { say: 'node-registered', who } };
   const node = after.metadata.name;
-  const is = condition(after, 'Ready');
-  if (is !== undefined && condition(before, 'Ready')?.status !== is.status) {
+  const is = conditionOf(after, 'Ready');
+  if (is !== undefined && conditionOf(before, 'Ready')?.status !== is.status) {
     const what = is.status === 'Unknown' ? 'node-silent' : is.status === 'True' ? 'node-ready' : 'node-unready';
     if (what !== 'node-unready') return { what, caption: { say: what, who, node } };
     return { what, detail: is.message, caption: { say: what, who, node, message: is.message ?? is.reason ?? '' } };
@@ -123,8 +124,8 @@ function ofDeployment({ who, before, after }: Write<Deployment>): Meaning | unde
     (before.status?.availableReplicas ?? 0) === available
       ? undefined
       : ({ say: 'deployment-counted', who, deployment, available, wanted, isDone } as const);
-  const progress = condition(after, 'Progressing');
-  if (progress?.status === 'False' && condition(before, 'Progressing')?.status !== 'False')
+  const progress = conditionOf(after, 'Progressing');
+  if (progress?.status === 'False' && conditionOf(before, 'Progressing')?.status !== 'False')
     return { what: 'rollout-stuck', detail: progress.reason, caption };
   return caption || (before.status?.updatedReplicas ?? 0) !== updated ? { what: 'copies-counted', caption } : QUIET;
 }

@@ -1,5 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
 import type { PodLife, PodPhase } from '../../../model/pictures/past.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
@@ -11,11 +12,8 @@ const MOST_PODS = 600;
 const MOST_CHANGES = 40;
 
 export function podLives({ kernel }: Inspected, { namespace, prefix }: QuestionOf<'podLives'>): PodLife[] {
-  const byPod = new Map<string | undefined, Write<Pod>[]>();
-  for (const write of recentWrites<Pod>(kernel, `/registry/pods/${namespace}/${prefix}`)) {
-    const { uid } = write.object.metadata;
-    if (byPod.get(uid)?.push(write) === undefined) byPod.set(uid, [write]);
-  }
+  const writes = recentWrites<Pod>(kernel, `/registry/pods/${namespace}/${prefix}`);
+  const byPod = groupBy(writes, ({ object }) => object.metadata.uid);
   return [...byPod.values()].slice(-MOST_PODS).map(lifeOf);
 }
 

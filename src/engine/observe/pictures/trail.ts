@@ -1,5 +1,6 @@
 /** The chain of writes that the latest change has set off. */
 
+import { readyOf } from '../../../model/api/conditions.ts';
 import type { Deployment, EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { componentOf, programAt } from '../../../model/machines/address.ts';
@@ -146,9 +147,6 @@ function ofPerson(write: AnyWrite): Found {
   return { what: 'applied', image };
 }
 
-const readiness = (object: Pod | Node | undefined): string | undefined =>
-  object?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-
 const readyIn = (slice: EndpointSlice | undefined): number =>
   slice?.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
 
@@ -156,8 +154,8 @@ function ofComponent(write: AnyWrite): Found | undefined {
   if (write.object.kind === 'Pod') return ofPod(write as Write<Pod>);
   if (write.object.kind === 'Node') {
     const { object, before } = write as Write<Node>;
-    const was = readiness(before) === 'Unknown';
-    const is = readiness(object) === 'Unknown';
+    const was = readyOf(before) === 'Unknown';
+    const is = readyOf(object) === 'Unknown';
     return was === is ? undefined : { what: is ? 'silent' : 'back', node: object.metadata.name };
   }
   if (write.object.kind !== 'EndpointSlice' || write.isRemoval) return undefined;
@@ -171,7 +169,7 @@ function ofPod(write: Write<Pod>): Found | undefined {
   if (isLeaving(write)) return { what: 'removed', node };
   if (before === undefined) return { what: 'created' };
   if (before.spec.nodeName !== node) return { what: 'placed', node };
-  return readiness(object) === 'True' && readiness(before) !== 'True' ? { what: 'running', node } : undefined;
+  return readyOf(object) === 'True' && readyOf(before) !== 'True' ? { what: 'running', node } : undefined;
 }
 
 /** One entry for each kind of change. Endpoints get a second one, once new pods run. */

@@ -1,7 +1,8 @@
+import { isReady } from '../../../model/api/conditions.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import type { BeatFact, Obstacle } from '../../../words/beat-facts.ts';
-import { isReady, obstacleOf } from './obstacle.ts';
+import { obstacleOf } from './obstacle.ts';
 import type { App, StoryContext } from './scene.ts';
 
 /** Whether its pods are meant to finish, so that nobody waits for them to be ready. */

@@ -1,12 +1,14 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { DaemonSet, Deployment, Event, Lease, Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { BeatFact, NodeShare, Whose } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
 import { componentOf, hasType } from '../../kernel/types.ts';
-import { imagesOf, statusesOf } from '../narrate/statuses.ts';
+import { imagesOf } from '../narrate/statuses.ts';
 import { areReady, readinessOf } from './apps.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
@@ -423,6 +425,6 @@ const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; re
 
 /** The node has not been ready since it was registered. */
 function isReadyAtLast({ before }: Happening): boolean {
-  const ready = (before as Node | undefined)?.status?.conditions?.find(({ type }) => type === 'Ready');
+  const ready = conditionOf(before as Node | undefined, 'Ready');
   return ready === undefined || (ready.lastTransitionTime ?? '') <= (before?.metadata.creationTimestamp ?? '');
 }

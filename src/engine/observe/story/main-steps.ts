@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { componentOf } from '../../kernel/types.ts';
-import { statusesOf } from '../narrate/statuses.ts';
 import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { isWorkload, type StoryContext } from './scene.ts';

@@ -1,7 +1,7 @@
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import type { Obstacle } from '../../../words/beat-facts.ts';
-import { condition } from '../narrate/statuses.ts';
 import type { App, StoryContext } from './scene.ts';
 
 /** Why an app lacks ready pods, as its pods' statuses and events say; undefined when they give no reason. */
@@ -17,8 +17,6 @@ export function obstacleOf(app: App, scene: StoryContext): Obstacle | undefined 
   const quota = /exceeded quota: ([\w.-]+)/.exec(message)?.[1];
   return quota ? { because: 'quota', name: quota } : (missingIn(message) ?? { because: 'refused', message });
 }
-
-export const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status === 'True';
 
 /** The diagnosis of a pod, as a step words it. */
 export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefined {

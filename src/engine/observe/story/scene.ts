@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type {
   Deployment,
   EndpointSlice,
@@ -11,6 +12,7 @@ import type {
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
 import { type BrokenCall, brokenCalls } from '../../../model/apps/broken-calls.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { routeFlaws } from '../../../model/network/routes.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
@@ -29,7 +31,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
 import { listenersOf } from '../listeners.ts';
 import { keyOf } from '../message-types/type.ts';
-import { condition, readyIn } from '../narrate/statuses.ts';
+import { readyIn } from '../narrate/statuses.ts';
 import { refusedObjects } from '../refused-objects.ts';
 import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
@@ -162,26 +164,21 @@ export class StoryContext {
   /** Pods of an app that are not being deleted. */
   podsOf(app: App): readonly Pod[] {
     if (this.moment.byApp === undefined) {
-      const byApp = new Map<string, Pod[]>();
-      for (const pod of this.pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined)) {
-        const { key } = this.appOf(keyOf(pod), pod);
-        const pods = byApp.get(key) ?? [];
-        pods.push(pod);
-        byApp.set(key, pods);
-      }
+      const staying = this.pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+      const byApp = groupBy(staying, (pod) => this.appOf(keyOf(pod), pod).key);
       this.moment.byApp = byApp;
     }
     return this.moment.byApp.get(app.key) ?? [];
   }
 
   readyPodsOf(app: App): readonly Pod[] {
-    return this.podsOf(app).filter((pod) => condition(pod, 'Ready')?.status === 'True');
+    return this.podsOf(app).filter((pod) => conditionOf(pod, 'Ready')?.status === 'True');
   }
 
   /** Whether a probe may still have its say: a pod runs and is not ready, or has not passed its latest liveness probe. */
   isWaiting(): boolean {
     const running = (this.store.list('Pod') as readonly Pod[]).filter((pod) => pod.status?.phase === 'Running');
-    return running.some((pod) => condition(pod, 'Ready')?.status !== 'True' || this.awaitsLiveness(pod));
+    return running.some((pod) => conditionOf(pod, 'Ready')?.status !== 'True' || this.awaitsLiveness(pod));
   }
 
   private awaitsLiveness(pod: Pod): boolean {
@@ -212,7 +209,7 @@ export class StoryContext {
 
   /** How many unreachable nodes still have pods of Deployments and their like. */
   nodesAwaitingEviction(): number {
-    const silent = (this.all('Node') as Node[]).filter((node) => condition(node, 'Ready')?.status === 'Unknown');
+    const silent = (this.all('Node') as Node[]).filter((node) => conditionOf(node, 'Ready')?.status === 'Unknown');
     const staying = this.pods.filter(
       (pod) =>
         pod.metadata.deletionTimestamp === undefined &&
@@ -257,7 +254,7 @@ export class StoryContext {
     // The API goes on calling such a pod ready until its node is missed.
     const hasNoPower = (pod: Pod): boolean => this.kernel.machines.get(pod.spec.nodeName ?? '')?.powered === false;
     return (
-      this.pods.some((pod) => hasNoPower(pod) && condition(pod, 'Ready')?.status === 'True') ||
+      this.pods.some((pod) => hasNoPower(pod) && conditionOf(pod, 'Ready')?.status === 'True') ||
       refusedObjects(this.kernel).length + this.brokenCalls().length + routeFlaws(this.objects).length > 0 ||
       ['Service', 'Job', 'PersistentVolumeClaim'].some((kind) => this.all(kind).some(isOff))
     );

@@ -1,9 +1,9 @@
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Event, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Happening } from './happening.ts';
 import { distinct } from './lists.ts';
-import { isReady } from './obstacle.ts';
 import { type App, keyOf, SERVICE_NAME, type StoryContext } from './scene.ts';
 
 /** Keys of the objects that a step is about: first those that changed, then those that its sentence names beside them. */

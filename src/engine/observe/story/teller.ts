@@ -1,3 +1,4 @@
+import { isReady } from '../../../model/api/conditions.ts';
 import type { MessageView } from '../../../model/cluster.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
@@ -11,7 +12,6 @@ import { Flights } from './flights.ts';
 import type { Group } from './group.ts';
 import type { Happening } from './happening.ts';
 import { appsOf, distinct } from './lists.ts';
-import { isReady } from './obstacle.ts';
 import type { Outline } from './outline.ts';
 import { rolloutDone } from './replicas.ts';
 import type { RequestWatch } from './requests.ts';

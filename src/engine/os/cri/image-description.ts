@@ -1,3 +1,4 @@
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { parseYaml } from '../../api/yaml.ts';
 
 /** What an image does, as data. The catalogue and the ConfigMap `orrery-images` share this format: see docs/engineers/images.md. */
@@ -72,8 +73,6 @@ const expecting =
   (what: string, holds: (value: unknown) => boolean): Check =>
   (value, path) =>
     holds(value) ? undefined : `${path}: must be ${what}`;
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const firstOf = (problems: readonly (string | undefined)[]): string | undefined => problems.find(Boolean);
 
 const text = expecting('a string', (value) => typeof value === 'string');
@@ -89,7 +88,7 @@ const listOf =
 const mapOf =
   (checkFor: (key: string) => Check): Check =>
   (value, path) =>
-    isMap(value)
+    isFields(value)
       ? firstOf(Object.entries(value).map(([key, item]) => checkFor(key)(item, path ? `${path}.${key}` : key)))
       : `${path || 'a description'}: must be a map`;
 const fields = (checks: Readonly<Record<string, Check>>): Check =>
@@ -158,5 +157,7 @@ export function readDescription(source: string): NamedDescription | string {
   if (error) return `line ${error.line}: ${error.message}`;
   const value = documents[0]?.value;
   const problem = fields(DESCRIPTION)(value, '');
-  return problem ?? (isMap(value) && 'image' in value ? (value as unknown as NamedDescription) : 'image: is required');
+  return (
+    problem ?? (isFields(value) && 'image' in value ? (value as unknown as NamedDescription) : 'image: is required')
+  );
 }

@@ -1,4 +1,4 @@
-import { isRecord } from '../../api/scalars.ts';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { durationProblem, StartError } from './flags.ts';
 
@@ -14,7 +14,7 @@ export function documentsIn(text: string): Fields[] {
   const { documents, error } = parseYaml(text);
   if (error) throw new StartError(`yaml: ${error.message.replace(/, column \d+/, '')}`);
   return documents.map(({ value }) => {
-    if (!isRecord(value)) throw new StartError(NOT_AN_OBJECT.replace('{}', typeName(value)));
+    if (!isFields(value)) throw new StartError(NOT_AN_OBJECT.replace('{}', typeName(value)));
     return JSON.parse(JSON.stringify(value, (_key, one) => one ?? undefined));
   });
 }
@@ -45,7 +45,7 @@ const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape)
 export function checkShape(value: unknown, shape: Shape, kind: string, path = ''): string[] {
   if (shape === 'any') return [];
   if (isList(shape) && Array.isArray(value)) return value.flatMap((item) => checkShape(item, shape[0], kind, path));
-  if (typeof shape === 'object' && !isList(shape) && isRecord(value))
+  if (typeof shape === 'object' && !isList(shape) && isFields(value))
     return Object.entries(value).flatMap(([name, one]) => {
       const inner = path === '' ? name : `${path}.${name}`;
       if (shape['*']) return checkShape(one, shape['*'], kind, path);

@@ -1,6 +1,8 @@
 /** What the packages and kubeadm have put on a node before anybody changes it. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { nearestVersion } from '../../../model/versions/releases.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { dnsAddress } from '../network/machine-names.ts';
@@ -42,13 +44,9 @@ export const programText = (name: string, version: string): string => `\x7fELF $
 export const versionIn = (text: string | undefined, name: string): string | undefined =>
   new RegExp(`^\x7fELF ${name} (v\\d+\\.\\d+\\.\\d+)\n`).exec(text ?? '')?.[1];
 
-const trees = new WeakMap<object, Tree>();
-
-export function givenFiles(config: MachineConfig): Tree {
-  const tree = trees.get(config) ?? treeOf(config.kubeletVersion ? filesOf(config) : {});
-  trees.set(config, tree);
-  return tree;
-}
+export const givenFiles = onceForEach(
+  (config: MachineConfig): Tree => treeOf(config.kubeletVersion ? filesOf(config) : {}),
+);
 
 export const givenText = (config: MachineConfig, path: string): string | undefined => {
   const content = givenFiles(config).get(path);

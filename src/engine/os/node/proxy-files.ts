@@ -1,5 +1,6 @@
 /** The command and the files that kubeadm gives kube-proxy. Source: cmd/kubeadm/app/phases/addons/proxy */
-import { isRecord } from '../../api/scalars.ts';
+
+import { isFields } from '../../../model/api/unvalidated.ts';
 
 export const PROXY_DIRECTORY = '/var/lib/kube-proxy';
 
@@ -108,7 +109,7 @@ function yamlOf(usual: object, given: object, indent: string): string {
   const lines = names.map((name) => {
     const before: unknown = Reflect.get(usual, name);
     const value: unknown = Reflect.get(given, name) ?? before ?? null;
-    if (isRecord(value)) return `${indent}${name}:\n${yamlOf(isRecord(before) ? before : {}, value, `${indent}  `)}`;
+    if (isFields(value)) return `${indent}${name}:\n${yamlOf(isFields(before) ? before : {}, value, `${indent}  `)}`;
     const isPlain = typeof value === 'string' && /^(?!true$|false$|null$|\d+$)[\w/][\w./:-]*$/.test(value);
     return `${indent}${name}: ${isPlain ? value : JSON.stringify(value)}\n`;
   });

@@ -1,5 +1,5 @@
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { parseJson } from '../../api/json.ts';
-import { isRecord } from '../../api/scalars.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
 import { SERVED_CERTIFICATE, WEBHOOK_AGENT } from '../../os/network/messages.ts';
 import { NO_ANSWER } from '../../os/shell/network.ts';
@@ -51,8 +51,8 @@ function answerOf<Request>(served: Served, kind: string, reviewer: Reviewer<Requ
   if (served.path === '/readyz') return ok('ok');
   if (reviewer === undefined) return NOT_FOUND;
   const read = parseJson(served.request.body ?? '');
-  const review = 'value' in read && isRecord(read.value) ? read.value : {};
-  if (review.kind !== kind || !isRecord(review.request))
+  const review = 'value' in read && isFields(read.value) ? read.value : {};
+  if (review.kind !== kind || !isFields(review.request))
     return httpError(400, `Request could not be decoded: the body is no ${kind}`);
   const reviewed = reviewer(review.request as Request, served);
   if (reviewed === undefined) return { status: NO_ANSWER, body: '' };

@@ -1,10 +1,11 @@
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { collectionPath } from '../../api/resources.ts';
 import { without } from '../../api/share.ts';
 import { badRequest } from '../../api/status.ts';
-import { LAST_APPLIED, lastApplied, withLastApplied, withoutNulls } from './last-applied.ts';
+import { lastApplied, withLastApplied, withoutNulls } from './last-applied.ts';
 import { PatchError } from './patch-type.ts';
 import type { Mapping, Outcome } from './state.ts';
 import { threeWayPatch } from './three-way-patch.ts';

@@ -1,5 +1,6 @@
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { orderProblem } from '../../api/patch-order.ts';
-import { isMap, type Json, type JsonMap, PatchError, type PatchType } from './patch-type.ts';
+import { type Json, type JsonMap, PatchError, type PatchType } from './patch-type.ts';
 
 const ORDER = '$setElementOrder/';
 
@@ -16,7 +17,7 @@ export function joinPatches(deletions: JsonMap, changes: JsonMap, type: PatchTyp
     const order = changes[ORDER + name];
     const problem = Array.isArray(second) && Array.isArray(order) && orderProblem(second, order, field.mergeKey);
     if (problem) throw new PatchError(problem);
-    if (isMap(first) && isMap(second) && !field.replace) joined[name] = joinPatches(first, second, field.type);
+    if (isFields(first) && isFields(second) && !field.replace) joined[name] = joinPatches(first, second, field.type);
     else if (Array.isArray(first) && Array.isArray(second) && field.mergeKey) {
       joined[name] = joinItems(first, second, (order ?? second) as readonly JsonMap[], field.mergeKey, field.type);
     } else joined[name] = second;

@@ -1,10 +1,8 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import { goJson } from '../../api/go-json.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import type { JsonMap } from './patch-type.ts';
-
-/** Where `kubectl apply` keeps what the user once asked for. */
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
  * The object of a file with its own text in the annotation by which the next apply knows what this one asked for.

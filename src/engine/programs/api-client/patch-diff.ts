@@ -1,6 +1,7 @@
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { goValue } from '../../api/go-value.ts';
 import { deepEqual } from '../../api/share.ts';
-import { isMap, type Json, type JsonMap, PatchError, type PatchType } from './patch-type.ts';
+import { type Json, type JsonMap, PatchError, type PatchType } from './patch-type.ts';
 
 /** Which half of a difference is asked for: what the text sets, or what it no longer names. */
 export type Half = 'changes' | 'deletions';
@@ -15,7 +16,7 @@ export function diffMaps(before: JsonMap, after: JsonMap, type: PatchType, half:
   for (const name of Object.keys(after)) {
     const old = before[name];
     const wanted = after[name];
-    if (isMap(old) && isMap(wanted)) diffMap(patch, name, old, wanted, type, half);
+    if (isFields(old) && isFields(wanted)) diffMap(patch, name, old, wanted, type, half);
     else if (Array.isArray(old) && Array.isArray(wanted)) diffList(patch, name, old, wanted, type, half);
     else if (half === 'changes' && !(name in before && deepEqual(old, wanted))) patch[name] = wanted;
   }
@@ -61,7 +62,7 @@ function diffList(
     if (half === 'changes' && after.length > 0) patch[name] = after;
     return;
   }
-  if ([...before, ...after].every(isMap)) {
+  if ([...before, ...after].every(isFields)) {
     const items = diffItems(
       before as JsonMap[],
       after as JsonMap[],

@@ -42,6 +42,3 @@ function typeOf(type: TypeSchema): PatchType {
   if (type.kind === 'list') return typeOf(type.item);
   return type.kind === 'struct' ? patchTypeOf(type.struct) : PLAIN;
 }
-
-export const isMap = (value: Json): value is JsonMap =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,4 +1,5 @@
 /** Docker on the laptop, whose only containers are the cluster's machines. Source: docker/cli cli/command at v29 */
+
 import { NotModelled, OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
@@ -7,7 +8,8 @@ import type { Io } from '../../os/shell/world.ts';
 import { type Dict, Struct } from '../go-template/values.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
-import { currentCluster, fail } from '../local-clusters/cluster.ts';
+import { currentCluster } from '../local-clusters/cluster.ts';
+import { fail } from '../node-tools/tool.ts';
 import { containerNamed, containers, DaemonError } from './containers.ts';
 import { type DockerHost, describeContainer, describeNetwork, networkIdOf, networkOf, portsOf } from './describe.ts';
 import { filled, listed } from './format.ts';

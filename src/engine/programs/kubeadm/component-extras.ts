@@ -1,6 +1,7 @@
 /** What a ClusterConfiguration adds to the control plane's manifests. Source: cmd/kubeadm/app/phases/controlplane */
+
 import type { EnvVar, Pod } from '../../../model/api/generated/types.ts';
-import { isRecord } from '../../api/scalars.ts';
+import { isFields } from '../../../model/api/unvalidated.ts';
 
 export interface ComponentExtras {
   readonly extraArgs?: readonly { readonly name: string; readonly value: string }[];
@@ -28,9 +29,9 @@ export const SECTIONS = {
 
 /** Before v1beta4, `extraArgs` and `kubeletExtraArgs` were maps. */
 export function withListedArguments(value: unknown): unknown {
-  if (!isRecord(value)) return value;
+  if (!isFields(value)) return value;
   const entries = Object.entries(value).map(([field, inner]) =>
-    /^(kubeletE|e)xtraArgs$/.test(field) && isRecord(inner)
+    /^(kubeletE|e)xtraArgs$/.test(field) && isFields(inner)
       ? [field, Object.entries(inner).map(([name, text]) => ({ name, value: String(text) }))]
       : [field, withListedArguments(inner)],
   );

@@ -1,7 +1,7 @@
 /** Reads kubeadm's configuration, from a file or a ConfigMap. Source: cmd/kubeadm/app/util/config */
 
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
-import { isRecord } from '../../api/scalars.ts';
 import { kubeletFields } from '../../components/kubelet/startup/fields.ts';
 import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
 import { ignoredLine, StartError } from '../../os/node/flags.ts';
@@ -108,7 +108,7 @@ function inNewestVersion(document: Fields, { warn, version, allowsDeprecated }: 
 /** A list counts as one value, except for that of the tokens, whose first item has the same fields as the flags. */
 function* leavesOf(fields: object, above = ''): Iterable<[path: string, value: unknown]> {
   for (const [name, value] of Object.entries(fields)) {
-    if (isRecord(value) || name === 'bootstrapTokens') yield* leavesOf(value, `${above}${name}.`);
+    if (isFields(value) || name === 'bootstrapTokens') yield* leavesOf(value, `${above}${name}.`);
     else if (value !== '') yield [above + name, value];
   }
 }

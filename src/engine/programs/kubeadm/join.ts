@@ -1,4 +1,5 @@
 /** Source: cmd/kubeadm/app/cmd/join.go, cmd/phases/join and discovery/token */
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { CertificateSigningRequest, Node, Secret } from '../../../model/api/generated/types.ts';
 import { encodeBase64 } from '../../api/base64.ts';
 import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../os/node/certificates.ts';
@@ -212,10 +213,7 @@ function* discover(session: Session, endpoint: string, token: string, hashes: re
 function* askForCertificate(session: Session, token: string): Work {
   const { name } = session.node;
   const known = yield* session.attempt({ method: 'GET', path: `/api/v1/nodes/${name}` });
-  if (
-    known.status === 200 &&
-    (known.body as Node).status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
-  )
+  if (known.status === 200 && hasCondition(known.body as Node, 'Ready'))
     throw new StartError(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );

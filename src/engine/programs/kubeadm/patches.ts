@@ -1,10 +1,10 @@
 /** The files in the directory of `--patches`. Source: cmd/kubeadm/app/util/patches/patches.go */
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { fieldTypeOf } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { applyJsonPatch, JsonPatchError } from '../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { applyStrategicMergePatch, StrategicMergeError } from '../../api/patch/strategic-merge-patch.ts';
-import { isRecord } from '../../api/scalars.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { StartError } from '../../os/node/flags.ts';
 import type { Session } from './session.ts';
@@ -45,7 +45,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 function applied(object: JsonObject, patch: unknown, type: string, target: string): unknown {
   try {
     if (type === 'json') return applyJsonPatch(object, patch);
-    if (!isRecord(patch)) throw new StrategicMergeError('invalid JSON document');
+    if (!isFields(patch)) throw new StrategicMergeError('invalid JSON document');
     // A KubeletConfiguration has no list that is merged by a key.
     if (type === 'merge' || target === 'kubeletconfiguration') return applyMergePatch(object, patch);
     return applyStrategicMergePatch(object, patch, fieldTypeOf(String(object.kind)));

@@ -1,4 +1,5 @@
 /** The health checks before an upgrade. Source: cmd/kubeadm/app/phases/upgrade/health.go */
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Job, Node, Status } from '../../../model/api/generated/types.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { isSuccess } from '../../api/client/messages.ts';
@@ -86,6 +87,3 @@ const newJob = (name: string, version: string): object => ({
 });
 
 const isControlPlane = ({ metadata }: Node): boolean => metadata.labels?.[CONTROL_PLANE_ROLE] !== undefined;
-
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;

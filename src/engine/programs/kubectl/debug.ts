@@ -1,9 +1,9 @@
 import type { Container, Pod, SecurityContext } from '../../../model/api/generated/types.ts';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { fieldTypeOf } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { applyStrategicMergePatch } from '../../api/patch/strategic-merge-patch.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { isMap } from '../api-client/patch-type.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Run, random, readFile } from '../laptop/program.ts';
 import { pairsOf } from './expose.ts';
@@ -109,7 +109,7 @@ function* customProfile({ flags, invocation }: Kubectl): Run<Customize> {
   if (text === undefined)
     throw wrong(`must pass a container spec json file for custom profile: open ${file}: no such file or directory`);
   const patch = parseYaml(text).documents[0]?.value;
-  if (!isMap(patch)) throw wrong(`${file} does not contain a valid container spec`);
+  if (!isFields(patch)) throw wrong(`${file} does not contain a valid container spec`);
   if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => patch[field]))
     throw wrong('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
   return (container) =>

@@ -1,10 +1,11 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import { put, without } from '../../api/share.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { unifiedDiff } from '../../api/unified-diff.ts';
+import { linesOf } from '../../os/shell/tools/io.ts';
 import { writeFor } from '../api-client/apply.ts';
-import { LAST_APPLIED } from '../api-client/last-applied.ts';
 import { type Run, random } from '../laptop/program.ts';
 import { collectionOf } from './discovery.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
@@ -50,8 +51,6 @@ export function* diff(kubectl: Kubectl): Run {
     throw error;
   }
 }
-
-const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
 function* number(): Run<number> {
   return Math.floor((yield* random()) * 2 ** 32);

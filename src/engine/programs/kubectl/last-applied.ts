@@ -1,10 +1,11 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { goJson } from '../../api/go-json.ts';
 import { parseJson } from '../../api/json.ts';
 import { deepEqual } from '../../api/share.ts';
-import { LAST_APPLIED, withLastApplied } from '../api-client/last-applied.ts';
+import { withLastApplied } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { editedCopy } from './edit.ts';
 import { wrong } from './failure.ts';

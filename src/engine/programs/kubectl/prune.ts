@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { LAST_APPLIED } from '../api-client/last-applied.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import type { Run } from '../laptop/program.ts';
 import { removeOne } from './delete.ts';
 import { collectionOf, resourceNamed } from './discovery.ts';

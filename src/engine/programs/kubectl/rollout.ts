@@ -1,8 +1,8 @@
 import type { PodSpec } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../model/dump/written.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
-import { LAST_APPLIED } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { at, numberAt } from './describe/at.ts';
 import { podTemplate, selectorLine } from './describe/pod-parts.ts';

@@ -1,4 +1,5 @@
 /** The one cluster that the laptop has at a time, as kind and minikube see it. */
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { releaseOf, VERSIONS } from '../../../model/versions/releases.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
@@ -77,9 +78,6 @@ export function* waitFor<Body>(
   return false;
 }
 
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
-
 export const waitForNodes = (io: Io, count: number, areReady: boolean, patienceMs?: number): Run<boolean> =>
   waitFor<{ items: Node[] }>(
     io,
@@ -90,9 +88,3 @@ export const waitForNodes = (io: Io, count: number, areReady: boolean, patienceM
 
 /** No pod can be created before this account is there. */
 export const DEFAULT_ACCOUNT = '/api/v1/namespaces/default/serviceaccounts/default';
-
-/** Ends a command with a message that has no prefix. */
-export function fail(io: Io, text: string, code = 1): number {
-  io.err(text);
-  return code;
-}

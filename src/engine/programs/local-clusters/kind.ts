@@ -12,11 +12,11 @@ import type { Io } from '../../os/shell/world.ts';
 import { OptionsError } from '../../setup/options.ts';
 import { type Run, readFile } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
+import { fail } from '../node-tools/tool.ts';
 import {
   contextOf,
   currentCluster,
   DEFAULT_ACCOUNT,
-  fail,
   isLenient,
   machines,
   noteOtherRelease,

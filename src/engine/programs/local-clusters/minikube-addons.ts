@@ -6,7 +6,8 @@ import type { Io, Run as ShellRun } from '../../os/shell/world.ts';
 import { yamlOf } from '../laptop/examples/index.ts';
 import { metricsServerRelease } from '../laptop/examples/metrics-server.ts';
 import { type Run, runCommand } from '../laptop/program.ts';
-import { currentCluster, fail, type LocalCluster, noteCluster } from './cluster.ts';
+import { fail } from '../node-tools/tool.ts';
+import { currentCluster, type LocalCluster, noteCluster } from './cluster.ts';
 import { boxed } from './minikube-services.ts';
 
 interface Addon {

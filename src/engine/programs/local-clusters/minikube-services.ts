@@ -1,4 +1,5 @@
 /** The two ways from the laptop to a Service of minikube. Source: minikube's pkg/minikube/{service,tunnel} */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import { NotModelled, OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { print } from '../../os/shell/tools/io.ts';
@@ -6,7 +7,7 @@ import type { Options } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { TUNNEL_PORT, type TunnelRoute } from '../laptop/ports.ts';
 import { next, type Run, request } from '../laptop/program.ts';
-import { fail } from './cluster.ts';
+import { fail } from '../node-tools/tool.ts';
 import type { MachineSummary } from './machines.ts';
 
 const TUNNEL_ROUND_MS = 5_000;

@@ -1,4 +1,5 @@
 /** minikube with the docker driver on Linux. Source: kubernetes/minikube, cmd/minikube/cmd */
+
 import type { MachineSpec } from '../../../model/cluster.ts';
 import { VERSIONS } from '../../../model/versions/releases.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
@@ -13,10 +14,10 @@ import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts
 import type { Io, Run } from '../../os/shell/world.ts';
 import { type Run as Calls, request } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
+import { fail } from '../node-tools/tool.ts';
 import {
   currentCluster,
   DEFAULT_ACCOUNT,
-  fail,
   type LocalCluster,
   machines,
   noteOtherRelease,

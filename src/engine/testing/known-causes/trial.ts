@@ -1,6 +1,6 @@
 /** Puts known causes into a random app, and holds the diagnosis against them and against what happens next. */
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { timeOfOutlook } from '../../../model/protocol/diagnosis.ts';
 import { createCluster, type Finding, perform, type SimulatedCluster } from '../../index.ts';
 import { BREAKS } from './faults.ts';

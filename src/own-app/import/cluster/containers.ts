@@ -1,4 +1,5 @@
 /** A copy does not run the programs in its containers. Each does what the dump says that it was doing. */
+
 import type {
   ConfigMap,
   Container,
@@ -12,7 +13,7 @@ import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../mo
 import { containersOf } from '../../../model/api/pod-template.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import { inheritedKeyOf, OBSERVED, type Observation, wasDown } from '../../../model/dump/cluster-copy.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { IMAGES, keyOfImage } from '../../shared/image-descriptions.ts';
 import type { Dump } from './dump.ts';
@@ -26,15 +27,15 @@ const STARTING = /^(ContainerCreating|PodInitializing)$/;
 /** Describes every image as healthy, for the pods that are there and for those that replace them. */
 export function describeImages(dump: Dump): void {
   const namespaceOf = ({ metadata }: KubernetesObject): string => metadata.namespace ?? '';
-  const services = groupedBy(dump.list<Service>('Service'), namespaceOf);
-  for (const [namespace, objects] of groupedBy(dump.objects.filter(podTemplateOf), namespaceOf)) {
+  const services = groupBy(dump.list<Service>('Service'), namespaceOf);
+  for (const [namespace, objects] of groupBy(dump.objects.filter(podTemplateOf), namespaceOf)) {
     const uses = objects.flatMap((object) => {
       const template = podTemplateOf(object) as Pod;
       const ports = undeclaredPortsOf(template, services.get(namespace) ?? []);
       return containersOf(template).map(({ name, image = '' }) => ({ name, image, ports }));
     });
     const descriptions = new Map<string, object>();
-    for (const [image, all] of groupedBy(uses, (use) => use.image)) {
+    for (const [image, all] of groupBy(uses, (use) => use.image)) {
       const ports = [...new Set(all.flatMap((use) => use.ports))];
       const assumeHealthy = [...new Set(all.map(({ name }) => name))];
       descriptions.set(image, { image, inherit: true, assumeHealthy, ...(ports.length > 0 && { ports }) });
@@ -65,7 +66,7 @@ function undeclaredPortsOf(template: Pod, services: readonly Service[]): number[
 /** Notes in each pod how its containers were doing, and in a controller what was wrong with all pods of a revision. */
 export function observeContainers(dump: Dump): void {
   const pods = dump.list<Pod>('Pod').filter((pod) => isToBeStarted(dump, pod));
-  for (const siblings of groupedBy(pods, (pod) => `${ownerKeyOf(pod)} ${inheritedKeyOf(pod)}`).values()) {
+  for (const siblings of groupBy(pods, (pod) => `${ownerKeyOf(pod)} ${inheritedKeyOf(pod)}`).values()) {
     const seen = siblings.map(observationsOf);
     for (const [i, pod] of siblings.entries()) {
       const annotations = Object.keys(seen[i] ?? {}).length > 0 && { [OBSERVED]: JSON.stringify(seen[i]) };

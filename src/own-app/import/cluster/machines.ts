@@ -1,7 +1,8 @@
 /** The machines of a copy. */
+
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { wasDown } from '../../../model/dump/cluster-copy.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { GIB, sumOf } from '../../../model/machines/node-sizes.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { MachineSpec } from '../../../model/state/options.ts';
@@ -19,7 +20,7 @@ export const isMirror = ({ metadata }: Pod): boolean =>
 const manifestNameOf = ({ metadata, spec }: Pod): string => metadata.name.replace(`-${spec.nodeName}`, '');
 
 const podsByNode = (dump: Dump): Map<string, Pod[]> =>
-  groupedBy(dump.list<Pod>('Pod'), ({ spec }) => spec.nodeName ?? '');
+  groupBy(dump.list<Pod>('Pod'), ({ spec }) => spec.nodeName ?? '');
 
 /** A node that only its pods tell of has the labels that they require, and room for twice their requests. */
 export function addMissingNodes(dump: Dump): void {

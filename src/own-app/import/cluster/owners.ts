@@ -1,4 +1,5 @@
 /** Makes the controllers of a copy recognise their pods, also where the dump lacks a link between the two. */
+
 import { part } from '../../../engine/kernel/parts.ts';
 import type {
   DaemonSet,
@@ -9,7 +10,7 @@ import type {
   StatefulSet,
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, controllerReference, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
-import { groupedBy } from '../../../model/grouped.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { type Dump, fullNameOf } from './dump.ts';
 import { COPIED_KINDS } from './select.ts';
@@ -33,7 +34,7 @@ export function linkOwners(dump: Dump): void {
     .filter((pod) => controllerOf(pod)?.apiVersion === 'apps/v1')
     .sort((a, b) => (b.metadata.creationTimestamp ?? '').localeCompare(a.metadata.creationTimestamp ?? ''));
   const withCurrentSet = new Set(dump.list('ReplicaSet').map((set) => controllerOf(set)?.uid));
-  for (const siblings of groupedBy(pods, ownerKeyOf).values()) {
+  for (const siblings of groupBy(pods, ownerKeyOf).values()) {
     const owner = controllerOf(siblings[0]) as OwnerReference;
     const set =
       dump.get(owner.kind, siblings[0].metadata.namespace, owner.name) ??

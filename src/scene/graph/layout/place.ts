@@ -1,6 +1,7 @@
 /** Gives each part, frame and arrow of a graph its place, according to one plan. */
+
+import { groupBy } from '../../../model/lists.ts';
 import { centre, type Point, point, type Rect, rect, type Size } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import { type Arrow, type Graph, membersOf, type Part } from '../reading/parts.ts';
 import { layOut, layOutDown } from './layers.ts';

@@ -2,6 +2,7 @@
 import type { Gateway, GatewayClass, HTTPRoute } from '../../../model/api/gateway.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
+import { groupBy } from '../../../model/lists.ts';
 import {
   isGateway,
   isStarting,
@@ -13,7 +14,6 @@ import {
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import type { App } from '../../kit/apps.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { blockText, type Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
 import { awaitedLabel, labelsOf, missedLabel } from './selectors.ts';

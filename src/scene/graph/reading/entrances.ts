@@ -1,8 +1,10 @@
 /** The ways into an app. */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type AppMap, ENTRANCE, isPublished } from '../../../model/apps/app-map.ts';
 import { usersPortOf } from '../../../model/apps/users-port.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { type RouteRule, routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
@@ -91,11 +93,9 @@ const gatewaysOf = (route: KubernetesObject): string[] =>
   referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Gateway' ? keyOf(kind, namespace, name) : []));
 
 function merged(routes: readonly KubernetesObject[], map: AppMap, mayMerge: MayMerge): KubernetesObject[][] {
-  const groups = new Map<string, KubernetesObject[]>();
-  for (const route of routes) {
-    const id = [route.kind, route.metadata.namespace, gatewaysOf(route), proxyOf(route, map)?.metadata.name].join();
-    groups.set(id, [...(groups.get(id) ?? []), route]);
-  }
+  const groups = groupBy(routes, (route) =>
+    [route.kind, route.metadata.namespace, gatewaysOf(route), proxyOf(route, map)?.metadata.name].join(),
+  );
   return [...groups.values()].flatMap((all) =>
     all.length >= LEAST_MERGED && mayMerge(all.map(keyIn)) ? [all] : all.map((one) => [one]),
   );

@@ -1,4 +1,4 @@
-import { groupBy } from '../../kit/group-by.ts';
+import { groupBy } from '../../../model/lists.ts';
 import type { Arrow, Link } from '../reading/parts.ts';
 /** Makes one arrow of all that have the same two ends. */
 export function distinctArrows(arrows: readonly Arrow[]): Arrow[] {

@@ -1,4 +1,5 @@
 /** Pods in the room that a node or a queue has for them: as rows with names, as shapes alone, or counted. */
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
@@ -164,7 +165,7 @@ export function podRow(context: Context, pod: Pod, area: Rect): Box {
 export function statusOf({ state, apps }: Pick<Context, 'state' | 'apps'>, pod: Pod): { said: string; colour: Colour } {
   const { text: status, look, ready, containers } = podState(pod);
   const shown = apps.styleOf(pod).look;
-  const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  const scheduled = conditionOf(pod, 'PodScheduled');
   if (scheduled?.status === 'False') return { said: scheduled.reason ?? status, colour: WARN };
   if (shown === 'unknown') {
     const isOff = state.machine(pod.spec.nodeName ?? '')?.powered === false;

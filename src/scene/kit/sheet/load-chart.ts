@@ -1,5 +1,7 @@
 /** What users have got over time, in lanes on one axis: their requests, how long they waited, and the ready pods. */
+
 import english from '../../../languages/en/ideas/chart.json';
+import { groupBy } from '../../../model/lists.ts';
 import { failingOf, type LoadHistory, type LoadPoint, meanWaitOf, sumOfPoints } from '../../../model/pictures/load.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { BAD, BRAND, GOOD, INK, mix, OUTLINE, SOFT, WARN } from '../colours.ts';
@@ -70,11 +72,9 @@ export function loadLanes(
   peaks: Peaks,
 ): Drawing {
   const stepMs = 1000 * Math.ceil((BAR_WIDTH * (span.to - span.from)) / 1000 / area.width);
-  const groups = new Map<number, LoadPoint[]>();
-  for (const one of points) {
-    const at = Math.floor(one.at / stepMs) * stepMs;
-    if (at >= span.from && at < span.to) groups.set(at, [...(groups.get(at) ?? []), one]);
-  }
+  const stepOf = ({ at }: LoadPoint): number => Math.floor(at / stepMs) * stepMs;
+  const shown = points.filter((one) => stepOf(one) >= span.from && stepOf(one) < span.to);
+  const groups = groupBy(shown, stepOf);
   const xOf = scaleOf(span.from, span.to, area.x, right(area));
   const bars = [...groups].map(([at, own]) => ({
     left: xOf(at),

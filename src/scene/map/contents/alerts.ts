@@ -1,9 +1,9 @@
 /** What is broken, and would not be seen otherwise. */
 
+import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import type { ActiveFault } from '../../../model/state/faults.ts';
 import { brokenText } from '../../../words/first-words.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { TEXT } from '../text.ts';

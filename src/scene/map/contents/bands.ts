@@ -1,8 +1,8 @@
 /** Rows stand in bands, one for each namespace and one for the system, which the reader can fold. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Parts } from '../parts.ts';
 import type { Row } from './rows.ts';

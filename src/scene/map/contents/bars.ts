@@ -2,6 +2,7 @@
 
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { countEndpoints, type Endpoint, endpointsOf } from '../../../model/traffic/requests.ts';
 import { type Apps, templateOf } from '../../kit/apps.ts';
@@ -31,16 +32,11 @@ export function barsOf(state: ClusterState, row: Row, rows: readonly Row[], byIm
 }
 
 /** A large Service has thousands of endpoints, and most scenes find them unchanged. */
-const readySets = new WeakMap<readonly Endpoint[], Bar['ready']>();
-
-function readyAmong(endpoints: readonly Endpoint[]): Bar['ready'] {
-  const known = readySets.get(endpoints);
-  if (known !== undefined) return known;
+const readyAmong = onceForEach((endpoints: readonly Endpoint[]): Bar['ready'] => {
   const ready = new Set<string>();
   for (const { isReady, pod } of endpoints) if (isReady && pod !== undefined) ready.add(pod);
-  readySets.set(endpoints, ready);
   return ready;
-}
+});
 
 /** A headless Service and an ExternalName are only names in DNS. */
 export const hasRules = ({ spec }: Service): boolean => Boolean(spec.clusterIP) && spec.clusterIP !== 'None';

@@ -1,5 +1,5 @@
+import { groupBy } from '../../../model/lists.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Parts } from '../parts.ts';

@@ -1,5 +1,6 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isGateway, isHttpRoute, listenerProblems, parentKey, sharesOf } from '../../../model/network/gateways.ts';
 import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { type RouteFlaw, routeFlaws } from '../../../model/network/routes.ts';
@@ -7,7 +8,6 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
 

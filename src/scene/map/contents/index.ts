@@ -1,6 +1,7 @@
 /** All that the map shows of a cluster, before anything has a place. */
 
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { hostOf } from '../../../model/machines/address.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
@@ -9,7 +10,6 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { BAD, FAINT, WARN } from '../../kit/colours.ts';
 import { Roles } from '../../kit/focus.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { AGENTS, type Parts } from '../parts.ts';

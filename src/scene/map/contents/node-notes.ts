@@ -1,11 +1,11 @@
 /** What is written at the foot of a node. */
 
 import type { Node } from '../../../model/api/generated/types.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { LINK_FAULTS } from '../../../model/state/links.ts';
 import { BAD, FAINT, SOFT, WARN } from '../../kit/colours.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { verdictOnNode } from '../../kit/node-verdicts.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';

@@ -1,5 +1,6 @@
 /** Where each node's own rules send the connections to a Service, and whether the API server would agree. */
 
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { EndpointSlice, Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
@@ -74,7 +75,7 @@ export function ruleOn(state: ClusterState, node: string, service: Service): Nod
 
 function firstReadyAt(state: ClusterState, endpoints: readonly Endpoint[]): number | undefined {
   const times = endpoints.flatMap(({ pod = '' }) => {
-    const ready = state.object<Pod>(pod)?.status?.conditions?.find(({ type }) => type === 'Ready');
+    const ready = conditionOf(state.object<Pod>(pod), 'Ready');
     return virtualTime(ready?.lastTransitionTime) ?? [];
   });
   return times.length > 0 ? Math.min(...times) : undefined;

@@ -2,11 +2,11 @@
 
 import type { Deployment, Pod, Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { awaitsSender, calledService } from '../../../model/traffic/requests.ts';
 import { virtualTime } from '../../kit/api-time.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { hasService, type Row, rowWith } from './rows.ts';
 

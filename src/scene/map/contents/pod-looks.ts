@@ -2,11 +2,11 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { BAD, mix, SOFT, WARN } from '../../kit/colours.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { shortPodName, type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';

@@ -1,8 +1,8 @@
 /** Pods and nodes as the API server has them, which may differ from what really runs. */
 
+import { groupBy } from '../../../model/lists.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Contents } from './index.ts';
 import { countOf, type ShownPod } from './pod-looks.ts';

@@ -1,8 +1,8 @@
 /** What the API server has of each node. A fleet has a thousand, so a Node is read again only when it has changed. */
 
+import { readyOf } from '../../../model/api/conditions.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { readyOf } from '../../kit/apps.ts';
 
 export interface RegisteredNode {
   readonly key: string;

@@ -1,12 +1,12 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { isPeoples } from '../../../model/apps/app-map.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { type App, type Apps, byAge, selects } from '../../kit/apps.ts';
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 

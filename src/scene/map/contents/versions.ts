@@ -1,5 +1,5 @@
+import { groupBy } from '../../../model/lists.ts';
 import { BRAND, SOFT } from '../../kit/colours.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Note } from './notes.ts';
 import type { RegisteredNodes } from './registered.ts';
 

@@ -1,5 +1,6 @@
 /** What Kubernetes is waiting for, and how much of that time has passed. Each wait is drawn as a ring on its owner. */
 
+import { readyOf } from '../../../model/api/conditions.ts';
 import type { CronJob, Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
@@ -7,7 +8,6 @@ import { isFleet } from '../../../model/view-addresses.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { virtualTime } from '../../kit/api-time.ts';
-import { readyOf } from '../../kit/apps.ts';
 import { Evictions } from '../../kit/evictions.ts';
 import { clamp } from '../../kit/geometry.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../kit/heartbeats.ts';

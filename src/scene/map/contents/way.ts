@@ -1,9 +1,9 @@
 /** How the users' requests reach their Service. */
 
+import { groupBy } from '../../../model/lists.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { workersOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Parts } from '../parts.ts';

@@ -1,10 +1,10 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { point, type Rect, rect } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { amountIn, parseAmount, type Resource } from '../../kit/sheet/amounts.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';
 import { takesRoom } from '../../kit/sheet/scheduling.ts';

@@ -1,8 +1,8 @@
 /** The first and the last steps of the story stand in a corner. The same numbers stand on who has acted, and on what has changed. */
 
+import { groupBy } from '../../../model/lists.ts';
 import { BRAND, INK, SOFT } from '../../kit/colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { around, shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
 import type { TrailStep } from '../contents/trail.ts';

@@ -1,11 +1,11 @@
 /** The map looks at each pod that it shows. In a fleet, one pod stands for all in its zone that are alike. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { type App, byAge } from '../../kit/apps.ts';
 import type { Evictions } from '../../kit/evictions.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import type { Row } from '../contents/rows.ts';

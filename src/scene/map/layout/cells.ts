@@ -1,8 +1,8 @@
 /** The pods of a row on their nodes. All have one size: tiles, then small tiles, then dots, and then counts. */
 
+import { groupBy } from '../../../model/lists.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';

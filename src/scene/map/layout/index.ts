@@ -3,8 +3,8 @@
  * structure. Only a related object in trouble, or a dead node at which users enter, takes room because of its status.
  */
 
+import { groupBy } from '../../../model/lists.ts';
 import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';

@@ -1,10 +1,12 @@
 /** Counts what is on each node and in each zone, without visiting pods that have not changed. */
+
+import { readyOf } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import type { ActiveFault, MachineView } from '../../../model/cluster.ts';
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
-import { readyOf } from '../../kit/apps.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 
 export interface Counts {
@@ -141,11 +143,8 @@ const COUNTED_AS: Readonly<Partial<Record<PodLook, keyof Counts>>> = {
   'crash-loop': 'failing',
   terminating: 'leaving',
 };
-const known = new WeakMap<readonly Pod[], readonly Group[]>();
 
-export function groupsOf(pods: readonly Pod[]): readonly Group[] {
-  let groups = known.get(pods);
-  if (groups !== undefined) return groups;
+export const groupsOf = onceForEach((pods: readonly Pod[]): readonly Group[] => {
   const byId = new Map<string, Group>();
   for (const pod of pods) {
     const { look, text } = podState(pod);
@@ -155,7 +154,5 @@ export function groupsOf(pods: readonly Pod[]): readonly Group[] {
     group.count++;
     byId.set(id, group);
   }
-  groups = [...byId.values()];
-  known.set(pods, groups);
-  return groups;
-}
+  return [...byId.values()];
+});

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
 import type { Selection } from '../../../model/state/selection.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useMachine, useObject, useOwnedBy, useView } from '../../session/selectors.ts';

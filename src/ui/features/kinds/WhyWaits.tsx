@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import type { Mirror } from '../../../client/mirror/mirror.ts';
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { becauseOf } from '../../../model/machines/node-refusals.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { explanationOf } from '../../../scene/health/finding-text.ts';

@@ -1,4 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
@@ -25,8 +26,7 @@ export const node: KindPage = {
   Badge: StatusBadge,
 };
 
-const readyOf = (node: Node | undefined): string =>
-  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown';
+const readyOf = (node: Node | undefined): string => conditionOf(node, 'Ready')?.status ?? 'Unknown';
 
 function StatusBadge({ of }: { readonly of: string }) {
   const node = useObject<Node>(of);

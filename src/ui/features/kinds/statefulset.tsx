@@ -1,7 +1,7 @@
+import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
-import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { nodeHolding } from '../../../model/pods/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';

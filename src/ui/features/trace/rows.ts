@@ -1,4 +1,5 @@
 import type { Span } from '../../../model/cluster.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
@@ -27,14 +28,7 @@ export function rowsOf(spans: readonly Span[], pathOnly: boolean): readonly Row[
       id = above.parent;
     return byId.has(id) ? id : 0;
   };
-  const children = new Map<number, Span[]>();
-  for (const span of spans) {
-    if (pathOnly && !span.onPath) continue;
-    const parent = parentOf(span);
-    const siblings = children.get(parent);
-    if (siblings) siblings.push(span);
-    else children.set(parent, [span]);
-  }
+  const children = groupBy(pathOnly ? spans.filter(({ onPath }) => onPath) : spans, parentOf);
   const rows: Row[] = [];
   const open = (children.get(0) ?? []).toReversed().map((span) => ({ span, depth: 0 }));
   for (let row = open.pop(); row !== undefined; row = open.pop()) {

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { IDEAS } from '../../../model/view-addresses.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
@@ -6,7 +7,7 @@ import { QUESTIONS } from '../../kit/picture-text.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Entry, type EntryProps } from './Entry.tsx';
 import styles from './fields.module.css';
-import { type Fields, isFields } from './fields-in-text.ts';
+import type { Fields } from './fields-in-text.ts';
 import { TEXT } from './text.ts';
 
 const { labels } = TEXT.fields;

@@ -1,13 +1,12 @@
 /** Reads and changes single fields in the text of a lesson. The other fields keep their comments and layout. */
+
 import { dump, load } from 'js-yaml';
+import { isFields } from '../../../model/api/unvalidated.ts';
 import { endOf, treeOf } from '../../features/editor/yaml-tree.ts';
 import { compactYaml } from '../player/of-run.ts';
 
 /** As it is written, so any field may have a wrong type. */
 export type Fields = Readonly<Record<string, unknown>>;
-
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function parsed(yaml: string): unknown {
   try {

@@ -1,8 +1,8 @@
 /** Finds the form that a task was made with, so that it can be changed there. A lesson's file does not record that. */
 
 import type { Stop } from '../../../lessons/format/lesson.ts';
-import { scalarsIn } from '../../../model/api/unvalidated.ts';
-import { type Fields, isFields } from './fields-in-text.ts';
+import { isFields, scalarsIn } from '../../../model/api/unvalidated.ts';
+import type { Fields } from './fields-in-text.ts';
 import { type FieldName, FORMS, type FormKind, type Values } from './forms.ts';
 
 export interface FilledForm {

@@ -1,5 +1,7 @@
 /** Finds the sections of the manual that answer a query, the best first. */
+
 import MiniSearch, { type SearchOptions } from 'minisearch';
+import { sum } from '../../../model/lists.ts';
 import { synonymsOf, termsOf } from './terms.ts';
 
 export interface SearchSection {
@@ -89,5 +91,3 @@ function matchesOf(index: MiniSearch, word: string, isLast: boolean): Map<number
   if (best.size === 0 && word.length > 3) add(word, MISSPELT, { fuzzy: word.length > 8 ? 2 : 1 });
   return best;
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);

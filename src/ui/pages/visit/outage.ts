@@ -1,4 +1,5 @@
 /** How far the cluster has come with an outage. The narrator says only what follows from this. */
+import { conditionOf } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
@@ -24,7 +25,7 @@ export function outageOf(state: ClusterState): Outage {
     state.keysOfKind('Pod').filter((key) => key.startsWith('Pod/default/')),
   ).filter((pod) => podState(pod).look === 'running');
   const isReady = (name: string): boolean =>
-    state.object<Node>(`Node//${name}`)?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+    conditionOf(state.object<Node>(`Node//${name}`), 'Ready')?.status === 'True';
   return {
     off,
     unnoticed: off.filter((name) => isReady(name) && pods.some(({ spec }) => spec.nodeName === name)),

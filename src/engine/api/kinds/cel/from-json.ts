@@ -1,7 +1,7 @@
 import { Duration } from '@marcbachmann/cel-js/evaluator';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { base64Bytes } from '../../base64.ts';
 import { durationMs } from '../../go-duration.ts';
-import { isRecord } from '../../scalars.ts';
 import { fieldOf, itemsOf, LIST_KEYS, LIST_TYPE, propertyOf, type Schema } from '../custom/schema.ts';
 import { celNames } from './types.ts';
 import { find, Timestamp, UNORDERED } from './values.ts';
@@ -14,7 +14,7 @@ export function celValue(value: unknown, schema: Schema = {}): unknown {
   if (Number.isInteger(value) && schema.type !== 'number') return BigInt(value as number);
   if (typeof value === 'string') return fromText(value, schema.format);
   if (Array.isArray(value)) return fromList(value, schema);
-  if (!isRecord(value)) return value;
+  if (!isFields(value)) return value;
   const fields = Object.entries(value).flatMap(([name, field]) => {
     const inner = celValue(field, propertyOf(schema, name));
     if (!fieldOf(schema.properties, name)) return [[name, inner]];

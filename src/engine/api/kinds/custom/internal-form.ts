@@ -2,8 +2,8 @@ import type {
   ValidationRule,
   CustomResourceDefinitionVersion as Version,
 } from '../../../../model/api/generated/types.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { goStructJson } from '../../go-json.ts';
-import { isRecord } from '../../scalars.ts';
 import { deepEqual } from '../../share.ts';
 import { Verbatim } from '../../status.ts';
 import { fieldOf } from './schema.ts';
@@ -30,7 +30,7 @@ function internal(struct: string, value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => internal(struct, item));
   if (struct === 'Items') return { Schema: internal('Schema', value), JSONSchemas: null };
   if (struct === 'Values')
-    return { Allows: value !== false, Schema: isRecord(value) ? internal('Schema', value) : null };
+    return { Allows: value !== false, Schema: isFields(value) ? internal('Schema', value) : null };
   if (struct === 'Schemas')
     return Object.fromEntries(
       Object.keys(value)

@@ -3,6 +3,7 @@ import type {
   CustomResourceDefinitionVersion,
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { onceForEach } from '../../../../model/once-for-each.ts';
 import type { FieldReader } from '../../field-reader.ts';
 import { goValue } from '../../go-value.ts';
 import { deepEqual, put, without } from '../../share.ts';
@@ -21,14 +22,10 @@ import { validateValue } from './values.ts';
 type Version = CustomResourceDefinitionVersion;
 type Custom = KubernetesObject & { status?: unknown };
 
-const made = new WeakMap<CustomResourceDefinition, readonly Kind[]>();
-
 /** The kinds that a definition adds to the API, one for each served version. Source: apiextensions-apiserver/pkg/apiserver/customresource_handler.go */
-export function kindsOfDefinition(definition: CustomResourceDefinition): readonly Kind[] {
-  const kinds = made.get(definition) ?? servedVersions(definition).map((version) => customKind(definition, version));
-  made.set(definition, kinds);
-  return kinds;
-}
+export const kindsOfDefinition = onceForEach((definition: CustomResourceDefinition): readonly Kind[] =>
+  servedVersions(definition).map((version) => customKind(definition, version)),
+);
 
 const schemaOf = ({ schema }: Version): Schema => schema?.openAPIV3Schema ?? {};
 

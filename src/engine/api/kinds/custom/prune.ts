@@ -1,4 +1,4 @@
-import { isRecord } from '../../scalars.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { schemaOf } from '../../schema.ts';
 import { mapShared, without } from '../../share.ts';
 import { below, EMBEDDED, type Fields, itemsOf, KEEPS_UNKNOWN, META, propertyOf, type Schema } from './schema.ts';
@@ -9,7 +9,7 @@ import { below, EMBEDDED, type Fields, itemsOf, KEEPS_UNKNOWN, META, propertyOf,
  * Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}/algorithm.go
  */
 export function conformed(value: unknown, schema: Schema, unknown: string[] = [], at = ''): unknown {
-  if (isRecord(value)) return conformedObject(value, schema, unknown, at);
+  if (isFields(value)) return conformedObject(value, schema, unknown, at);
   const items = itemsOf(schema);
   if (!Array.isArray(value) || items === undefined) return value;
   const inner = schema[KEEPS_UNKNOWN] ? { ...items, [KEEPS_UNKNOWN]: true } : items;
@@ -25,7 +25,7 @@ function conformedObject(value: Fields, schema: Schema, unknown: string[], at: s
     const isMeta = isResource && META.includes(name);
     if (inner && !isMeta) field = conformed(orDefault(field, inner), inner, unknown, below(at, name));
     if (field === undefined) continue;
-    if (isMeta && at !== '' && isRecord(field)) field = knownMetadata(field, unknown, below(at, name));
+    if (isMeta && at !== '' && isFields(field)) field = knownMetadata(field, unknown, below(at, name));
     if (inner || isMeta || schema[KEEPS_UNKNOWN] || schema.additionalProperties === true) kept.push([name, field]);
     else unknown.push(below(at, name));
   }

@@ -1,6 +1,6 @@
 import type { JSONSchemaProps } from '../../../../model/api/generated/types.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { FieldReader } from '../../field-reader.ts';
-import { isRecord } from '../../scalars.ts';
 import { mapField, mapShared, without } from '../../share.ts';
 
 export type Schema = JSONSchemaProps;
@@ -16,13 +16,13 @@ export const LIST_KEYS = 'x-kubernetes-list-map-keys';
 export const RULES = 'x-kubernetes-validations';
 export const JUNCTORS = ['allOf', 'anyOf', 'oneOf'] as const;
 
-export const itemsOf = ({ items }: Schema): Schema | undefined => (isRecord(items) ? items : undefined);
+export const itemsOf = ({ items }: Schema): Schema | undefined => (isFields(items) ? items : undefined);
 export const valuesOf = ({ additionalProperties: values }: Schema): Schema | undefined =>
-  isRecord(values) ? values : undefined;
+  isFields(values) ? values : undefined;
 
 /** A field of a value that may be no object at all; never what every object inherits. */
 export function fieldOf(value: unknown, name: string): unknown {
-  return isRecord(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  return isFields(value) && Object.hasOwn(value, name) ? value[name] : undefined;
 }
 
 /** The schema of one field of an object or a map. */
@@ -50,7 +50,7 @@ export function decoded(schema: Schema): Schema {
   );
   for (const junctor of JUNCTORS) out = mapField(out, junctor, (list) => mapShared(list, decoded));
   for (const field of ['items', 'additionalProperties'] as const)
-    out = mapField(out, field, (inner) => (isRecord(inner) ? decoded(readSchema(inner)) : inner));
+    out = mapField(out, field, (inner) => (isFields(inner) ? decoded(readSchema(inner)) : inner));
   return mapField(out, 'not', decoded);
 }
 

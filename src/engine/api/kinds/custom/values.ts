@@ -1,7 +1,7 @@
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { hasFeature } from '../../../../model/versions/features.ts';
 import { goJson } from '../../go-json.ts';
 import { goRegex, PatternError } from '../../regex/go.ts';
-import { isRecord } from '../../scalars.ts';
 import { deepEqual } from '../../share.ts';
 import {
   duplicate,
@@ -65,7 +65,7 @@ export function validateValue(errors: Errors, place: FieldValue): void {
     );
   for (const inner of placesIn(place)) validateValue(errors, inner);
   if (Array.isArray(value)) validateList(errors, at, schema, value);
-  else if (isRecord(value)) validateObject(errors, at, schema, value);
+  else if (isFields(value)) validateObject(errors, at, schema, value);
 }
 
 /** The fields or items of a value that have a schema; an item has an earlier self only in a keyed list. */
@@ -81,7 +81,7 @@ export function placesIn({ at, schema, value, old }: FieldValue): FieldValue[] {
       old: byKey.get(goJson(keysOfItem(schema, item))),
     }));
   }
-  return Object.keys(isRecord(value) ? value : {})
+  return Object.keys(isFields(value) ? value : {})
     .sort()
     .flatMap((name) => {
       const inner = propertyOf(schema, name);

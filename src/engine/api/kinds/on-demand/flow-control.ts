@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../../model/api/conditions.ts';
 import type {
   FlowSchema,
   FlowSubject,
@@ -29,7 +30,7 @@ export const flowSchema: Behaviour<FlowSchema> = {
       given.spec.matchingPrecedence ?? 0,
       given.spec.distinguisherMethod?.type ?? NONE,
       created(given, now),
-      given.status?.conditions?.find(({ type }) => type === 'Dangling')?.status ?? '?',
+      conditionOf(given, 'Dangling')?.status ?? '?',
     ],
   },
 };

@@ -1,5 +1,6 @@
+import { hasCondition } from '../../../../model/api/conditions.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { hasCondition, summarizePod } from '../../../../model/pods/pod-status.ts';
+import { summarizePod } from '../../../../model/pods/pod-status.ts';
 import { timeOf } from '../../time.ts';
 import { age, humanDuration } from '../age.ts';
 import { type Cell, NONE } from '../columns.ts';

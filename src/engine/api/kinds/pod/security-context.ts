@@ -3,6 +3,7 @@ import {
   complain,
   duplicate,
   type Errors,
+  ifGivenOneOf,
   invalid,
   required,
   tooLong,
@@ -29,7 +30,7 @@ export function validateSecurityContext(
 ): void {
   if (context === undefined) return;
   validateIds(errors, at, context);
-  optional(errors, `${at}.procMount`, context.procMount, ['Default', 'Unmasked']);
+  ifGivenOneOf(errors, `${at}.procMount`, context.procMount, ['Default', 'Unmasked']);
   if (context.procMount === 'Unmasked' && isHostUser)
     invalid(errors, `${at}.procMount`, context.procMount, '`hostUsers` must be false to use `Unmasked`');
   validateProfiles(errors, at, context);
@@ -74,12 +75,12 @@ export function validatePodSecurityContext(errors: Errors, at: string, spec: Pod
       invalid(errors, field, name, `may not be specified when '${host}' is true`);
     names.add(name);
   }
-  optional(errors, `${at}.fsGroupChangePolicy`, context.fsGroupChangePolicy, ['Always', 'OnRootMismatch']);
+  ifGivenOneOf(errors, `${at}.fsGroupChangePolicy`, context.fsGroupChangePolicy, ['Always', 'OnRootMismatch']);
   validateProfiles(errors, at, context);
   if (context.windowsOptions !== undefined)
     validateWindowsOptions(errors, `${at}.windowsOptions`, context.windowsOptions);
-  optional(errors, `${at}.supplementalGroupsPolicy`, context.supplementalGroupsPolicy, ['Merge', 'Strict']);
-  optional(errors, `${at}.seLinuxChangePolicy`, context.seLinuxChangePolicy, ['Recursive']);
+  ifGivenOneOf(errors, `${at}.supplementalGroupsPolicy`, context.supplementalGroupsPolicy, ['Merge', 'Strict']);
+  ifGivenOneOf(errors, `${at}.seLinuxChangePolicy`, context.seLinuxChangePolicy, ['Recursive']);
 }
 
 /** Whose namespace a sysctl belongs to, if pods have one of their own. Source: component-helpers/node/util/sysctl/namespace.go */
@@ -131,8 +132,4 @@ function validateProfiles(errors: Errors, at: string, { seccompProfile, appArmor
       if (path.length > MAX_PROFILE_PATH) tooLong(errors, field, MAX_PROFILE_PATH);
     }
   }
-}
-
-function optional(errors: Errors, field: string, value: string | undefined, values: readonly string[]): void {
-  if (value !== undefined && !values.includes(value)) unsupported(errors, field, value, values);
 }

@@ -1,9 +1,9 @@
 import type { Node, Service, WebhookClientConfig } from '../../../../model/api/generated/types.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { loopbackOf } from '../../../../model/protocol/bridge.ts';
 import { isIP } from '../../../api/ip.ts';
 import { parseJson } from '../../../api/json.ts';
 import { kinds } from '../../../api/kinds/index.ts';
-import { isRecord } from '../../../api/scalars.ts';
 import { cancel, type Effect, type Env, send, timer } from '../../../kernel/types.ts';
 import { type Connect, type ConnectAnswer, SERVED_CERTIFICATE, WEBHOOK_AGENT } from '../../../os/network/messages.ts';
 import { asGoError, STAND_IN } from '../../../os/shell/network.ts';
@@ -145,6 +145,6 @@ function replyOf(call: PendingCall, env: Env, answer: ConnectAnswer | undefined)
         `an error on the server (${JSON.stringify(body.trim())}) has prevented the request from succeeding`,
     };
   const read = parseJson(body);
-  if ('value' in read && isRecord(read.value)) return { review: read.value };
+  if ('value' in read && isFields(read.value)) return { review: read.value };
   return { error: `couldn't get version/kind; json parse error: ${'error' in read ? read.error : 'not an object'}` };
 }

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import type { RequestRecord } from '../../../../model/views/request-path.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
-import { isRecord } from '../../../api/scalars.ts';
 import { put } from '../../../api/share.ts';
 import { untypedError } from '../../../api/status.ts';
 import { uidFrom } from '../../../api/uid.ts';
@@ -72,15 +72,15 @@ export function convertedIn(
   const wrong = (why: string): string => `conversion webhook for ${sent[0]?.apiVersion}, Kind=${sent[0]?.kind} ${why}`;
   if ('error' in reply) return wrong(`failed: ${reply.error}`);
   const { response } = reply.review;
-  if (!isRecord(response)) return wrong('failed: no response provided');
-  const { status = '', message } = isRecord(response.result) ? response.result : {};
+  if (!isFields(response)) return wrong('failed: no response provided');
+  const { status = '', message } = isFields(response.result) ? response.result : {};
   if (status !== 'Success')
     return wrong(`failed: ${message ?? `response.result.status was '${status}', not 'Success'`}`);
   const objects = Array.isArray(response.convertedObjects) ? response.convertedObjects : [];
   if (objects.length !== sent.length) return wrong(`returned ${objects.length} objects, expected ${sent.length}`);
   const converted: KubernetesObject[] = [];
   for (const [index, { kind, metadata }] of sent.entries()) {
-    const object: Partial<KubernetesObject> = isRecord(objects[index]) ? objects[index] : {};
+    const object: Partial<KubernetesObject> = isFields(objects[index]) ? objects[index] : {};
     const { name, namespace, uid, labels, annotations } = object.metadata ?? {};
     const [what, wanted, given] =
       [

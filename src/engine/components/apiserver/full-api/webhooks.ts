@@ -1,5 +1,6 @@
 import type { MutatingWebhook, Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import type { StageChange } from '../../../../model/views/request-path.ts';
 import { decodeBase64 } from '../../../api/base64.ts';
 import { parseJson } from '../../../api/json.ts';
@@ -8,7 +9,6 @@ import type { Kind } from '../../../api/kinds/kind.ts';
 import type { WebhookConfiguration } from '../../../api/kinds/on-demand/webhooks.ts';
 import type { JsonObject } from '../../../api/patch/json.ts';
 import { applyJsonPatch, JsonPatchError } from '../../../api/patch/json-patch.ts';
-import { isRecord } from '../../../api/scalars.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { doubtHeartbeats } from '../../../api/shortcuts/heartbeats.ts';
 import { forbidden, internalError } from '../../../api/status.ts';
@@ -163,7 +163,7 @@ function responsesTo(handling: Handling, invocations: readonly Invocation[]): (R
       return undefined;
     }
     if (Array.isArray(response.warnings)) warnings.push(...response.warnings.map(String));
-    if (response.allowed !== true) throw refusal(denial(name, isRecord(response.status) ? response.status : {}));
+    if (response.allowed !== true) throw refusal(denial(name, isFields(response.status) ? response.status : {}));
     note(handling, phase, name, response.patch ? 'patched' : 'allowed');
     return response;
   });
@@ -175,7 +175,7 @@ function responseIn(reply: WebhookReply, { uid, apiVersion, phase }: Invocation)
   if ('error' in reply) return `failed to call webhook: ${reply.error}`;
   const { review } = reply;
   const invalid = (why: string): string => `received invalid webhook response: ${why}`;
-  if (!isRecord(review.response)) return invalid('webhook response was absent');
+  if (!isFields(review.response)) return invalid('webhook response was absent');
   const response = review.response as Response;
   if (apiVersion.endsWith('beta1')) return response;
   if (response.uid !== uid) return invalid(`expected response.uid="${uid}", got "${response.uid ?? ''}"`);

@@ -1,10 +1,11 @@
+import { isReady } from '../../../../model/api/conditions.ts';
 import type { Node } from '../../../../model/api/generated/types.ts';
 import type { Instance } from '../../../../model/views/cloud.ts';
 import { cloudCall, errorOf, SHUTDOWN } from '../../../api/client/cloud-api.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
-import { hasTaint, patchTaints, readyStatus } from '../node-lifecycle/taints.ts';
+import { hasTaint, patchTaints } from '../node-lifecycle/taints.ts';
 
 interface LifecycleState {
   /** Nodes that are not ready: the cloud is asked about each, again and again. */
@@ -50,7 +51,6 @@ export const cloudNodeLifecycleController: Controller<LifecycleState> = {
   },
 };
 
-const isReady = (node: Node): boolean => readyStatus(node) === 'True';
 const isShutDown = (node: Node): boolean => hasTaint(node, SHUTDOWN, 'NoSchedule');
 
 function ask({ suspects }: LifecycleState, name: string, context: ControllerContext): void {

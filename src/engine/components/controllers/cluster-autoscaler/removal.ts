@@ -2,6 +2,7 @@
 
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { DELETION_CANDIDATE, TO_BE_DELETED } from '../../../../model/machines/autoscaler-taints.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { cloudCall, errorOf } from '../../../api/client/cloud-api.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
@@ -11,7 +12,7 @@ import { type ControllerContext, DONE, type Outcome, type Progress } from '../co
 import type { Scan } from './groups.ts';
 import { info, statusEvent, warn } from './report.ts';
 import type { Settings } from './settings.ts';
-import { belongsToNode, hasEnded, isDaemon } from './snapshot.ts';
+import { belongsToNode, isDaemon } from './snapshot.ts';
 import { type AutoscalerState, coolDown, type Removal } from './state.ts';
 import { type Mark, marking, markOf } from './taints.ts';
 

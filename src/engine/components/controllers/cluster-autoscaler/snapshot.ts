@@ -1,6 +1,8 @@
 /** The cluster as it will be when what is under way has happened. Source: cluster-autoscaler/core/static_autoscaler.go */
+
 import type { DaemonSet, Node, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf, controllerReference } from '../../../../model/api/object.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { Simulation } from '../../scheduler/simulation.ts';
 import { type Group, type Scan, upcomingIn } from './groups.ts';
 import { isTemporaryTaint } from './taints.ts';
@@ -14,8 +16,6 @@ export interface Snapshot {
   /** The pods that fit on none of them, the most important first. */
   readonly unplaced: readonly Pod[];
 }
-
-export const hasEnded = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
 export const needsRoom = ({ settings }: Scan, pod: Pod): boolean =>
   !hasEnded(pod) && (pod.spec.priority ?? 0) >= settings.expendableBelow;

@@ -8,6 +8,7 @@ import type {
   Toleration,
 } from '../../../../model/api/generated/types.ts';
 import { matches, matchesAll, type Operator } from '../../../../model/api/selectors.ts';
+import { onceForEach } from '../../../../model/once-for-each.ts';
 import { tolerates } from '../taint-eviction/tolerations.ts';
 
 /** Whether a node should get a pod, and whether one that is there may stay. */
@@ -35,19 +36,13 @@ const ADDED_ON_HOST_NETWORK: Toleration = {
   effect: 'NoSchedule',
 };
 
-const tolerations = new WeakMap<PodTemplateSpec, readonly Toleration[]>();
-
 /** The template's tolerations with those that every daemon pod gets. */
-export function daemonTolerations(template: PodTemplateSpec): readonly Toleration[] {
-  const known = tolerations.get(template);
-  if (known) return known;
+export const daemonTolerations = onceForEach((template: PodTemplateSpec): readonly Toleration[] => {
   const added = template.spec?.hostNetwork ? [...ADDED, ADDED_ON_HOST_NETWORK] : ADDED;
   const isAdded = (one: Toleration) =>
     added.some(({ key, effect }) => one.key === key && one.effect === effect && one.operator === 'Exists');
-  const all = [...(template.spec?.tolerations ?? []).filter((one) => !isAdded(one)), ...added];
-  tolerations.set(template, all);
-  return all;
-}
+  return [...(template.spec?.tolerations ?? []).filter((one) => !isAdded(one)), ...added];
+});
 
 /**
  * Whether a daemon's pod belongs on the node: name, selector and affinity, taints. Resources are the scheduler's affair.

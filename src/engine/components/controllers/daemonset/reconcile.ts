@@ -13,6 +13,7 @@ import {
   forgetExpectations,
 } from '../expectations.ts';
 import { HASH_LABEL, historyOf, isOf } from '../history.ts';
+import { statusCall } from '../object-calls.ts';
 import {
   createPodCall,
   deletePodCall,
@@ -119,7 +120,7 @@ export function proceed(
       return wait({ method: 'GET', path: pathOf(round.seen.set) }, { ...round, stage: 'refetch' });
     case 'refetch':
       if (!isSuccess(answer)) return { retry: errorOf(answer) };
-      return wait(putStatus(answer.body as DaemonSet, round.status), { ...round, stage: 'restatus' });
+      return wait(statusCall(answer.body as DaemonSet, round.status), { ...round, stage: 'restatus' });
     case 'restatus':
       return isSuccess(answer) ? finish(state, key, round.seen, context) : { retry: errorOf(answer) };
   }
@@ -157,7 +158,7 @@ function afterCollision(
     return work(state, key, { set, hash: found.metadata.labels?.[HASH_LABEL] ?? '' }, context);
   }
   const status = { ...set.status, collisionCount: (set.status?.collisionCount ?? 0) + 1 } as DaemonSetStatus;
-  return wait(putStatus(set, status), { stage: 'giveUp', reason });
+  return wait(statusCall(set, status), { stage: 'giveUp', reason });
 }
 
 function revisionsOf(set: DaemonSet, context: ControllerContext): ControllerRevision[] {
@@ -296,7 +297,7 @@ function writeStatus(state: DaemonSetState, key: string, seen: Seen, context: Co
     ...(conditions && { conditions }),
   };
   if (deepEqual(set.status, status)) return finish(state, key, seen, context);
-  return wait(putStatus(set, status), { stage: 'status', seen, status });
+  return wait(statusCall(set, status), { stage: 'status', seen, status });
 }
 
 /** Comes back when the next pod turns available, or a failed one may be killed. */
@@ -316,10 +317,6 @@ function withFailure(seen: Seen, failure: string | undefined): Seen {
 
 const save = (round: Round): Progress => round as unknown as Progress;
 const wait = (call: Call, round: Round): Outcome => ({ calls: [call], progress: save(round) });
-
-function putStatus(set: DaemonSet, status: DaemonSetStatus): Call {
-  return { method: 'PUT', path: `${pathOf(set)}/status`, body: { ...set, status } };
-}
 
 function pathOf(set: DaemonSet): string {
   return `/apis/apps/v1/namespaces/${set.metadata.namespace}/daemonsets/${set.metadata.name}`;

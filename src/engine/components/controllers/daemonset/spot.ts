@@ -1,6 +1,7 @@
 import type { DaemonSet, IntOrString, Node, Pod } from '../../../../model/api/generated/types.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { HASH_LABEL } from '../history.ts';
-import { isAvailable, isFinished, isReady, readySince } from '../pod-control.ts';
+import { isAvailable, isReady, readySince } from '../pod-control.ts';
 import { fitOf } from './placement.ts';
 import { isUpdated, templateGeneration } from './revisions.ts';
 
@@ -57,7 +58,7 @@ function resolve(value: IntOrString, of: number): number {
 }
 
 /** Pods that are finished and being deleted do not count: nothing more is to be done with them. */
-const isThere = (pod: Pod): boolean => !(isFinished(pod) && pod.metadata.deletionTimestamp !== undefined);
+const isThere = (pod: Pod): boolean => !(hasEnded(pod) && pod.metadata.deletionTimestamp !== undefined);
 const isStaying = (pod: Pod): boolean => pod.metadata.deletionTimestamp === undefined;
 
 /** Looks at one node. `node` is undefined when it is gone; `pods` are the daemon's own on it. */
@@ -126,7 +127,7 @@ export function workOn(set: DaemonSet, node: Node | undefined, pods: readonly Po
   if (!shouldContinue) return staying.length > 0 ? { ...NOTHING, remove: staying } : NOTHING;
   const failed = staying.filter((pod) => pod.status?.phase === 'Failed');
   const succeeded = staying.filter((pod) => pod.status?.phase === 'Succeeded');
-  const running = inOrder(staying.filter((pod) => !isFinished(pod)));
+  const running = inOrder(staying.filter((pod) => !hasEnded(pod)));
   if (!allowsSurge(set)) return { create: false, remove: running.slice(1), failed, succeeded };
   if (running.length <= 1) return { create: running.length === 0 && shouldRun, remove: [], failed, succeeded };
   return { create: false, remove: surplusOf(set, running, hash, now), failed, succeeded };

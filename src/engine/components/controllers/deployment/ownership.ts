@@ -6,6 +6,7 @@ import {
   type KubernetesObject,
 } from '../../../../model/api/object.ts';
 import { selects } from '../../../../model/api/selectors.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
@@ -13,7 +14,6 @@ import { patching } from '../../../api/client/writes.ts';
 import { deepEqual } from '../../../api/share.ts';
 import type { Table } from '../../../kernel/table.ts';
 import type { ControllerContext } from '../controller.ts';
-import { isFinished } from '../pod-control.ts';
 
 /** ReplicaSets that the Deployment controls. */
 export function ownedSets(deployment: Deployment, context: ControllerContext): ReplicaSet[] {
@@ -108,7 +108,7 @@ export function hasRunningPods(
     if (set === newSet) return false;
     for (const key of pods.keysBy('controller', set.metadata.uid ?? '')) {
       const pod = pods.get(key) as Pod;
-      if (!isFinished(pod) && selects(deployment.spec.selector, pod.metadata.labels)) return true;
+      if (!hasEnded(pod) && selects(deployment.spec.selector, pod.metadata.labels)) return true;
     }
     return false;
   });

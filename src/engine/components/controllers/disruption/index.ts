@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../../model/api/conditions.ts';
 import type { Deployment, Pod, PodDisruptionBudget } from '../../../../model/api/generated/types.ts';
 import { matches, selectorOf, selectorText } from '../../../../model/api/selectors.ts';
 import { objectKey } from '../../../api/client/informer.ts';
@@ -62,7 +63,7 @@ function observePod(delta: Delta, context: ControllerContext): void {
 }
 
 function looksSame(old: Pod, pod: Pod): boolean {
-  const isReady = (one: Pod) => one.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+  const isReady = (one: Pod) => conditionOf(one, 'Ready')?.status;
   return (
     old.metadata.deletionTimestamp === pod.metadata.deletionTimestamp &&
     old.metadata.labels === pod.metadata.labels &&
@@ -128,7 +129,7 @@ function failSafe(budget: PodDisruptionBudget, error: string, context: Controlle
 function announcedAt(pod: Pod): number | undefined {
   const phase = pod.status?.phase;
   if (pod.metadata.deletionTimestamp !== undefined || phase === 'Succeeded' || phase === 'Failed') return undefined;
-  const condition = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  const condition = conditionOf(pod, 'DisruptionTarget');
   if (condition?.status !== 'True' || condition.reason === 'TerminationByKubelet') return undefined;
   return timeOf(condition.lastTransitionTime) ?? NO_TIME;
 }

@@ -8,6 +8,7 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { controllerReference } from '../../../../model/api/object.ts';
 import { hasNamedTarget, isListed, portsOf } from '../../../../model/api/service-pods.ts';
+import { onceForEach } from '../../../../model/once-for-each.ts';
 import { namespacedKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import type { Table } from '../../../kernel/table.ts';
@@ -354,22 +355,15 @@ function pathOf(key: string): string {
   return `/apis/discovery.k8s.io/v1/namespaces/${key.slice(0, slash)}/endpointslices/${key.slice(slash + 1)}`;
 }
 
-const knownLabels = new WeakMap<Service, Record<string, string>>();
-
 /** The Service's own labels and those by which slices are found. */
-function labelsOf(service: Service): Record<string, string> {
-  let labels = knownLabels.get(service);
-  if (labels === undefined) {
-    labels = {
-      ...service.metadata.labels,
-      [MANAGED_BY]: CONTROLLER,
-      [SERVICE_NAME]: service.metadata.name,
-      ...(service.spec.clusterIP === 'None' && { [HEADLESS]: '' }),
-    };
-    knownLabels.set(service, labels);
-  }
-  return labels;
-}
+const labelsOf = onceForEach(
+  (service: Service): Record<string, string> => ({
+    ...service.metadata.labels,
+    [MANAGED_BY]: CONTROLLER,
+    [SERVICE_NAME]: service.metadata.name,
+    ...(service.spec.clusterIP === 'None' && { [HEADLESS]: '' }),
+  }),
+);
 
 function sameLabels(a: Record<string, string> | undefined, b: Record<string, string>): boolean {
   const keys = Object.keys(b);

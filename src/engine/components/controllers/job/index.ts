@@ -1,5 +1,6 @@
 import type { Job, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { endOf } from '../../../api/jobs.ts';
@@ -7,7 +8,6 @@ import { observeOwner, observePod } from '../claims.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
 import { creationObserved, deletionObserved, forgetExpectations } from '../expectations.ts';
 import { JOB } from '../on-demand.ts';
-import { isFinished } from '../pod-control.ts';
 import { isTracked, releaseCall, uidOf } from './pods.ts';
 import { isOurs, proceed, type Round, reconcile } from './reconcile.ts';
 import { createState, type JobState } from './state.ts';
@@ -67,7 +67,7 @@ function takePod(state: JobState, delta: Delta, context: ControllerContext): voi
   const key = objectKey(pod);
   const isGone = delta.type === 'delete';
   for (const adopter of observePod(state.claims, delta)) lookSoon(state, adopter, context);
-  if (!isGone && controllerOf(pod)?.kind === 'Job' && (isTracked(pod) || !isFinished(pod))) state.open.set(key, pod);
+  if (!isGone && controllerOf(pod)?.kind === 'Job' && (isTracked(pod) || !hasEnded(pod))) state.open.set(key, pod);
   else state.open.delete(key);
   if (isGone || !isTracked(pod)) state.released.delete(uidOf(pod));
   if (isGone || isBeingDeleted(pod)) deletionObserved(state.expectations, key);

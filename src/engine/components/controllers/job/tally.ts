@@ -1,8 +1,9 @@
 import type { Job, Pod } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../../model/api/object.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { countIndexes, hasIndex, type Indexes, parseIndexes, trueCondition, withIndexes } from '../../../api/jobs.ts';
 import { timeOf } from '../../../api/time.ts';
-import { isActive, isFinished } from '../pod-control.ts';
+import { isActive } from '../pod-control.ts';
 import {
   failuresOfIndex,
   finishedAt,
@@ -79,7 +80,7 @@ export function tallyOf(state: JobState, job: Job): Tally {
     succeededIndexes,
     failedIndexes,
     keepers,
-    terminating: pods.filter((pod) => isBeingDeleted(pod) && !isFinished(pod)),
+    terminating: pods.filter((pod) => isBeingDeleted(pod) && !hasEnded(pod)),
     succeeded: isIndexed(job)
       ? countIndexes(succeededIndexes)
       : (status.succeeded ?? 0) + succeeded.length + good.length,

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../../model/api/conditions.ts';
 import type { Lease, Node, Pod } from '../../../../model/api/generated/types.ts';
 import { hasFeature } from '../../../../model/versions/features.ts';
 import type { Involved } from '../../../api/client/events.ts';
@@ -152,7 +153,7 @@ function observeNode(state: NodeLifecycleState, delta: Delta, context: Controlle
 }
 
 function heartbeatOf(node: Node): string | undefined {
-  return node.status?.conditions?.find((condition) => condition.type === 'Ready')?.lastHeartbeatTime;
+  return conditionOf(node, 'Ready')?.lastHeartbeatTime;
 }
 
 /** One pass: looks at the nodes that are overdue and at those that are not ready, never at all of them. */

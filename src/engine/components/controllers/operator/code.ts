@@ -1,6 +1,7 @@
 /** Calls the user's code, and checks what it declares and returns. docs/engineers/operators.md is the contract. */
 
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { EPOCH_SECONDS } from '../../../api/time.ts';
@@ -34,7 +35,7 @@ export function readProgram(own: Operator, clock: Clock): Program | OperatorProb
   if (error) return { cause: 'code', ...error, text: error.text + hintFor(error.text) };
   return checked(
     () => lineDeclaring(own.code, 'watches'),
-    () => programOf(isRecord(value) ? value : {}),
+    () => programOf(isFields(value) ? value : {}),
   );
 }
 
@@ -125,7 +126,7 @@ function lineReturning(code: string, name: string): number {
 
 function programOf({ watches, sync, finalize }: Record<string, unknown>): Program {
   const example = "const watches = { parent: 'Website', children: ['Deployment'] };";
-  if (!isRecord(watches)) throw new Mistake(`the code has to say which kinds it watches, for example: ${example}`);
+  if (!isFields(watches)) throw new Mistake(`the code has to say which kinds it watches, for example: ${example}`);
   onlyFields(watches, 'watches', ['parent', 'children', 'namespace']);
   const { parent, children = [], namespace } = watches;
   if (!isName(parent)) throw new Mistake(`watches.parent must be the name of a kind, for example: ${example}`);
@@ -139,14 +140,14 @@ function programOf({ watches, sync, finalize }: Record<string, unknown>): Progra
 }
 
 function wantedOf(result: unknown, hook: string, kinds: Kinds, parent: KubernetesObject): Wanted {
-  if (!isRecord(result))
+  if (!isFields(result))
     throw new Mistake(`${hook} must return an object such as { children: [], status: {} }, not ${shown(result)}`);
   if (depthOf(result) > MOST_DEPTH) throw new Mistake(`the result is nested more than ${MOST_DEPTH} levels deep`);
   onlyFields(result, `the result of ${hook}`, ['children', 'status', 'resyncAfterSeconds', 'finalized']);
   const { children: list = [], status, resyncAfterSeconds, finalized = false } = result;
   if (!Array.isArray(list)) throw new Mistake(`children must be a list of objects, not ${shown(list)}`);
   if (list.length > MOST_CHILDREN) throw new Mistake(`a parent can have ${MOST_CHILDREN} children, not ${list.length}`);
-  if (status !== undefined && !isRecord(status)) throw new Mistake(`status must be an object, not ${shown(status)}`);
+  if (status !== undefined && !isFields(status)) throw new Mistake(`status must be an object, not ${shown(status)}`);
   if (resyncAfterSeconds !== undefined && typeof resyncAfterSeconds !== 'number')
     throw new Mistake(`resyncAfterSeconds must be a number, not ${shown(resyncAfterSeconds)}`);
   if (typeof finalized !== 'boolean') throw new Mistake(`finalized must be true or false, not ${shown(finalized)}`);
@@ -162,7 +163,7 @@ function wantedOf(result: unknown, hook: string, kinds: Kinds, parent: Kubernete
 
 /** The child as it is applied: in its parent's namespace, and owned by it. */
 function childOf(item: unknown, where: string, kinds: Kinds, parent: KubernetesObject): KubernetesObject {
-  if (!isRecord(item)) {
+  if (!isFields(item)) {
     const hint = item ? '' : ' (to leave a child out, end the list with .filter(Boolean))';
     throw new Mistake(`${where} must be an object, not ${shown(item)}${hint}`);
   }
@@ -175,7 +176,7 @@ function childOf(item: unknown, where: string, kinds: Kinds, parent: KubernetesO
     throw new Mistake(
       `${where}.apiVersion must be "${apiVersion}" for the kind ${kind}, not ${shown(item.apiVersion)}`,
     );
-  if (!isRecord(metadata) || metadata.name === undefined) throw new Mistake(`${where}.metadata.name is missing`);
+  if (!isFields(metadata) || metadata.name === undefined) throw new Mistake(`${where}.metadata.name is missing`);
   if (!isSegment(metadata.name)) throw new Mistake(`${where}.metadata.name cannot be ${shown(metadata.name)}`);
   const home = parent.metadata.namespace;
   const namespace = watched.namespaced ? (metadata.namespace ?? home) : undefined;
@@ -204,9 +205,6 @@ function onlyFields(value: object, what: string, known: readonly string[]): void
   const other = Object.keys(value).find((field) => !known.includes(field));
   if (other !== undefined) throw new Mistake(`${what} has no field ${shown(other)}, only ${known.join(', ')}`);
 }
-
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isName = (value: unknown): value is string => typeof value === 'string' && /^.{1,300}$/.test(value);
 

@@ -1,11 +1,13 @@
 /** The requests that bring a parent and its children from what is observed to what is wanted. */
+
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import { collectionPath } from '../../../api/resources.ts';
 import { deepEqual } from '../../../api/share.ts';
 import { timeOf } from '../../../api/time.ts';
 import { hash32 } from '../../../kernel/random.ts';
-import { isRecord, type Wanted } from './code.ts';
+import type { Wanted } from './code.ts';
 import type { Kinds, Memory, Watched } from './state.ts';
 
 /** What a request is for. It is kept until the answer comes. */
@@ -121,9 +123,9 @@ const pathOf = (watched: Watched, { metadata }: KubernetesObject): string =>
 
 /** Whether every field of `wanted` is there. Admission may add to a list of objects. */
 function contains(live: unknown, wanted: unknown): boolean {
-  if (Array.isArray(wanted) && Array.isArray(live) && wanted.some(isRecord))
+  if (Array.isArray(wanted) && Array.isArray(live) && wanted.some(isFields))
     return wanted.every((item, i) => contains(live[i], item) || live.some((one) => contains(one, item)));
-  if (!isRecord(wanted) || !isRecord(live)) return deepEqual(live, wanted);
+  if (!isFields(wanted) || !isFields(live)) return deepEqual(live, wanted);
   return Object.keys(wanted).every((field) => contains(live[field], wanted[field]));
 }
 

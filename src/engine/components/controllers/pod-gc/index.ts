@@ -1,3 +1,4 @@
+import { conditionOf } from '../../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
@@ -104,7 +105,7 @@ function collect(state: PodGcState, _name: string, context: ControllerContext): 
   }
   for (const name of state.outOfService.keys()) {
     const node = context.store<Node>('nodes').get(name);
-    const ready = node?.status?.conditions?.find((condition) => condition.type === 'Ready');
+    const ready = conditionOf(node, 'Ready');
     if (ready?.status === 'True') continue;
     for (const pod of context.store<Pod>('pods').by('node', name)) {
       if (pod.metadata.deletionTimestamp !== undefined) context.enqueue(`pod/${objectKey(pod)}`);

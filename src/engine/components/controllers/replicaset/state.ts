@@ -1,6 +1,7 @@
 import type { Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { matchesAll, selects } from '../../../../model/api/selectors.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { namespacedKey, objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { deepEqual } from '../../../api/share.ts';
@@ -8,7 +9,7 @@ import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Claims, hasSameClaim, newClaims } from '../claims.ts';
 import type { ControllerContext } from '../controller.ts';
 import { type Expectations, newExpectations } from '../expectations.ts';
-import { isActive, isFinished, isReady, readySince } from '../pod-control.ts';
+import { isActive, isReady, readySince } from '../pod-control.ts';
 
 /** What a ReplicaSet's pods come to. Kept up with every change of a pod, so that a sync need not look at the pods. */
 export interface Counts {
@@ -93,7 +94,7 @@ function addTo(state: ReplicaSetState, sets: Table<ReplicaSet>, pod: Pod, sign: 
 function add(counts: Counts, set: ReplicaSet, pod: Pod, sign: 1 | -1): Counts {
   const { labels } = pod.metadata;
   if (!selects(set.spec.selector, labels)) return counts;
-  if (!isActive(pod)) return isFinished(pod) ? counts : { ...counts, terminating: counts.terminating + sign };
+  if (!isActive(pod)) return hasEnded(pod) ? counts : { ...counts, terminating: counts.terminating + sign };
   const readyAt = sign > 0 ? (readySince(pod) ?? counts.lastReadyAt) : counts.lastReadyAt;
   return {
     uid: counts.uid,

@@ -6,6 +6,7 @@ import type {
   StatefulSetStatus,
 } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../../model/api/object.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { hasFeature } from '../../../../model/versions/features.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import { creating, replacing } from '../../../api/client/writes.ts';
@@ -13,7 +14,7 @@ import { firstOrdinal, isWanted, POD_NAME } from '../../../api/ordinals.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { HASH_LABEL } from '../history.ts';
 import { stored } from '../object-calls.ts';
-import { BURST_REPLICAS, deletePodCall, isAvailable, isFinished } from '../pod-control.ts';
+import { BURST_REPLICAS, deletePodCall, isAvailable } from '../pod-control.ts';
 import { isStale, newClaim, newMember, withIdentity, withRetention } from './members.ts';
 
 /** A StatefulSet and what it has. */
@@ -59,7 +60,7 @@ export function planFor(world: World): ActionBatches {
     const actions = pod === undefined ? create(world, ordinal) : repair(world, pod, ordinal);
     if (actions.length > 0) plan.push(actions);
     if (isOrdered(world) && (pod === undefined || !isWell(world, pod))) return plan;
-    isWhole &&= pod !== undefined && !isFinished(pod);
+    isWhole &&= pod !== undefined && !hasEnded(pod);
   }
   const condemned = [...pods].filter(([ordinal]) => !isWanted(set, ordinal)).sort(([a], [b]) => b - a);
   plan.push(...scaleDown(world, condemned));
@@ -79,7 +80,7 @@ function create(world: World, ordinal: number): PodAction[] {
 function repair(world: World, pod: Pod, ordinal: number): PodAction[] {
   const { name, labels } = pod.metadata;
   if (isBeingDeleted(pod)) return [];
-  if (isFinished(pod)) return [deletion(world.set, pod)];
+  if (hasEnded(pod)) return [deletion(world.set, pod)];
   const actions = [
     ...(pod.status?.phase === 'Pending' ? missingClaims(world, pod) : []),
     ...retention(world, pod, ordinal),

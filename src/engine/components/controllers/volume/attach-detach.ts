@@ -1,3 +1,4 @@
+import { hasCondition } from '../../../../model/api/conditions.ts';
 import type {
   CSIDriver,
   Node,
@@ -110,7 +111,7 @@ function detach({ unwantedSince }: State, { context, volume, pods }: Look, attac
   const node = nodeNamed(spec.nodeName, context);
   const isOutOfService = node?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
   if (node?.status?.volumesInUse?.includes(attachedNameOf(volume)) && !isOutOfService) {
-    if (node.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')) return [];
+    if (hasCondition(node, 'Ready')) return [];
     const leftMs = since + FORCED_DETACH_MS - context.now;
     if (leftMs > 0) {
       context.enqueueAfter(volume.metadata.name, leftMs, { periodic: false });

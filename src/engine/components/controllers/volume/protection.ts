@@ -1,5 +1,6 @@
 import type { PersistentVolumeClaim, Pod } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
+import { hasEnded } from '../../../../model/pods/pod-status.ts';
 import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { replacing } from '../../../api/client/writes.ts';
@@ -9,7 +10,6 @@ import type { Table } from '../../../kernel/table.ts';
 import { type Controller, DONE, type Outcome } from '../controller.ts';
 import { statusCall } from '../object-calls.ts';
 import { CLAIM_PROTECTOR, VOLUME_PROTECTOR } from '../on-demand.ts';
-import { isFinished } from '../pod-control.ts';
 import { claimsIn, newUsers, noteUser, volumesIn } from './stores.ts';
 
 /** A deleted claim stays while a pod on some node names it, a finished one too. Source: pkg/controller/volume/pvcprotection */
@@ -42,7 +42,7 @@ const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are
 /** For the condition `Unused`, a pod without a node counts as a user, and a finished one does not. */
 function reportUse(claim: PersistentVolumeClaim, pods: readonly Pod[], now: number): Outcome {
   if (isBeingDeleted(claim) || claim.status?.phase !== 'Bound') return DONE;
-  const use = pods.every(isFinished) ? UNUSED : IN_USE;
+  const use = pods.every(hasEnded) ? UNUSED : IN_USE;
   const byType = new Map(claim.status.conditions?.map((one) => [one.type, one]));
   if (byType.get('Unused')?.status === use.status) return DONE;
   byType.set('Unused', { type: 'Unused', ...use, lastTransitionTime: toRFC3339(now) });

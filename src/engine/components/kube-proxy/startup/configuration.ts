@@ -1,5 +1,5 @@
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { durationMs } from '../../../api/go-duration.ts';
-import { isRecord } from '../../../api/scalars.ts';
 import { checkShape, configurationIn, type Fields } from '../../../os/node/documents.ts';
 import { type Flags, StartError } from '../../../os/node/flags.ts';
 import { type KnownField, PROXY_FIELDS } from './known-settings.ts';
@@ -57,7 +57,7 @@ export class Configuration {
         checkType(value, path);
         this.set(path, value);
       } else if (!Object.keys(PROXY_FIELDS).some((known) => known.startsWith(`${path}.`))) this.unknown.push(path);
-      else if (isRecord(value)) this.read(value, `${path}.`);
+      else if (isFields(value)) this.read(value, `${path}.`);
       else checkShape(value, {}, KIND, path);
     }
   }

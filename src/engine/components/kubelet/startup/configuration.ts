@@ -1,7 +1,7 @@
 /** Puts a KubeletConfiguration together from its file, its drop-ins and the flags. Source: cmd/kubelet/app/server.go */
+import { isFields } from '../../../../model/api/unvalidated.ts';
 import { durationMs } from '../../../api/go-duration.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
-import { isRecord } from '../../../api/scalars.ts';
 import { checkShape, configurationIn, type Fields, type Shape } from '../../../os/node/documents.ts';
 import { type Flags, readOrFail, StartError, wrapped } from '../../../os/node/flags.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
@@ -85,7 +85,7 @@ function significant(fields: Fields, shape: { readonly [field: string]: Shape })
       (value === 0 && ZERO_IS_DEFAULT.test(name)) ||
       (type === 'duration' && name !== 'maxContainerRestartPeriod' && durationMs(value as string) === 0);
     if (type === undefined || isZero) continue;
-    const isStruct = isRecord(value) && typeof type === 'object' && !('*' in type);
+    const isStruct = isFields(value) && typeof type === 'object' && !('*' in type);
     kept[name] = isStruct ? significant(value, type as typeof shape) : value;
   }
   return kept;

@@ -1,7 +1,7 @@
 import type { CronJob, Event, Job, Pod } from '../../../../model/api/generated/types.ts';
+import { statusesOf } from '../../../../model/pods/pod-status.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { endOf, trueCondition } from '../../../api/jobs.ts';
-import { statusesOf } from '../../narrate/statuses.ts';
 import type { Happening, What } from '../happening.ts';
 import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';

@@ -1,7 +1,7 @@
+import { conditionOf } from '../../../../model/api/conditions.ts';
 import type { Node, Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { firstOrdinal, isWanted, ordinalOf } from '../../../api/ordinals.ts';
-import { condition } from '../../narrate/statuses.ts';
 import type { Happening } from '../happening.ts';
 import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
@@ -85,7 +85,7 @@ export const STATEFUL_SETS: readonly Thread[] = [
     takes(happening, scene) {
       if (happening.what !== 'pod-ending' || !ownerKey(happening, 'StatefulSet')) return false;
       const node = scene.find(`Node//${(happening.object as Pod).spec.nodeName}`) as Node | undefined;
-      return node !== undefined && condition(node, 'Ready')?.status === 'Unknown';
+      return node !== undefined && conditionOf(node, 'Ready')?.status === 'Unknown';
     },
     fact: (list) => ({ say: 'members-stranded', pods: namesIn(list) }),
   },

@@ -1,10 +1,10 @@
 import type { KubernetesObject, ObjectMeta } from '../../../../model/api/object.ts';
+import { LAST_APPLIED } from '../../../../model/dump/written.ts';
 import { humanDuration } from '../../../api/kinds/age.ts';
 import { timeOf } from '../../../api/time.ts';
 import { formatDate } from '../../../os/shell/date.ts';
 import { align, DESCRIBE_TABS } from '../print/tab-writer.ts';
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const MAX_ANNOTATION = 140;
 
 export type Texts = Readonly<Record<string, string>>;

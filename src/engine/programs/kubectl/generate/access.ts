@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { distinct } from '../../../../model/lists.ts';
 import type { Run } from '../../laptop/program.ts';
 import { resources } from '../discovery.ts';
 import { wrong } from '../failure.ts';
@@ -20,12 +21,12 @@ export function* role(kubectl: Kubectl, name: string): Run<KubernetesObject> {
     const rule = { aggregationRule: { clusterRoleSelectors: [{ matchLabels }] }, rules: null };
     return object(`${RBAC}/v1`, kind, name, rule);
   }
-  const verbs = unique(flags.list('verb'));
+  const verbs = distinct(flags.list('verb'));
   const names = flags.list('resource-name');
   const urls = flags.list('non-resource-url');
   if (verbs.length === 0) throw wrong('at least one verb must be specified');
   for (const verb of verbs) if (!VERBS.has(verb)) kubectl.err(`Warning: '${verb}' is not a standard resource verb\n`);
-  const wanted = unique(flags.list('resource'));
+  const wanted = distinct(flags.list('resource'));
   if (wanted.length === 0 && urls.length === 0) throw wrong('at least one resource must be specified');
   const byGroup = new Map<string, string[]>();
   const known = yield* resources(kubectl);
@@ -41,7 +42,7 @@ export function* role(kubectl: Kubectl, name: string): Run<KubernetesObject> {
       throw wrong(`the server doesn't have a resource type ${JSON.stringify(word)}`);
     const place = found?.group ?? group ?? '';
     const resource = `${found?.plural ?? word}${subresource === undefined ? '' : `/${subresource}`}`;
-    byGroup.set(place, unique([...(byGroup.get(place) ?? []), resource]));
+    byGroup.set(place, distinct([...(byGroup.get(place) ?? []), resource]));
   }
   const rules = [...byGroup]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -54,8 +55,6 @@ export function* role(kubectl: Kubectl, name: string): Run<KubernetesObject> {
   const all = urls.length > 0 ? [...rules, { nonResourceURLs: urls, verbs }] : rules;
   return object(`${RBAC}/v1`, kind, name, { rules: all });
 }
-
-const unique = (list: readonly string[]): string[] => [...new Set(list)];
 
 /** Source: pkg/cmd/create/create_rolebinding.go, create_clusterrolebinding.go */
 export function binding(kubectl: Kubectl, name: string): KubernetesObject {

@@ -1,3 +1,4 @@
+import { CONFIG_MAP_KEY_TEXT } from '../../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { encodeBase64 } from '../../../api/base64.ts';
 import { goJson } from '../../../api/go-json.ts';
@@ -43,7 +44,7 @@ function* dataFrom(invocation: Invocation, kind: string, name: string, sources: 
   const data: Data = {};
   const add = (key: string, text: string): void => {
     if (!/^[-._a-zA-Z0-9]+$/.test(key))
-      throw wrong(`${JSON.stringify(key)} is not a valid key name for a ${kind}: ${KEY_RULE}`);
+      throw wrong(`${JSON.stringify(key)} is not a valid key name for a ${kind}: ${CONFIG_MAP_KEY_TEXT}`);
     if (Object.hasOwn(data, key))
       throw wrong(
         `cannot add key ${JSON.stringify(key)}, another key by that name already exists in Data for ${kind} ${JSON.stringify(name)}`,
@@ -60,9 +61,6 @@ function* dataFrom(invocation: Invocation, kind: string, name: string, sources: 
     for (const [key, text] of linesOf(invocation, yield* contentOf(invocation, path))) add(key, text);
   return data;
 }
-
-const KEY_RULE =
-  "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
 
 /** `app.properties`, `key=app.properties` or a folder. */
 function* filesOf(invocation: Invocation, source: string): Run<readonly (readonly [string, string])[]> {

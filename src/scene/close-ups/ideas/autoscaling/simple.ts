@@ -1,7 +1,7 @@
 /** The autoscaler for a newcomer: more customers make the pods busier, and busy pods get help. It has no arithmetic. */
 
+import { hasCondition } from '../../../../model/api/conditions.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { hasCondition } from '../../../../model/pods/pod-status.ts';
 import { BAD, BRAND, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { bar } from '../../../kit/sheet/charts.ts';

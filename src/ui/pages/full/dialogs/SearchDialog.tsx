@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, use, useEffect, useId, useRef, useState } from 'react';
-import { groupBy } from '../../../../scene/kit/group-by.ts';
+import { groupBy } from '../../../../model/lists.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { useFaultKinds } from '../../../features/faults/kinds.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';

@@ -1,11 +1,11 @@
 /** What mutating policies and webhooks see of an object, and what becomes of their results. */
 
 import type { KubernetesObject } from '../../../../../model/api/object.ts';
+import { isFields } from '../../../../../model/api/unvalidated.ts';
 import { decode, type FieldValidation } from '../../../../api/kinds/decode.ts';
 import { applyDefaults } from '../../../../api/kinds/defaults.ts';
 import type { Kind } from '../../../../api/kinds/kind.ts';
 import { REVIEWS } from '../../../../api/kinds/reviews.ts';
-import { isRecord } from '../../../../api/scalars.ts';
 import { deepEqual, put } from '../../../../api/share.ts';
 import { namespaceMismatch } from '../../create.ts';
 import { noteChange } from '../../record.ts';
@@ -43,7 +43,7 @@ export function acceptPatched(
     // A patch may replace all of the metadata, but these fields are the server's.
     for (const field of ['uid', 'creationTimestamp', 'namespace'] as const)
       result = put(result, 'metadata', put(result.metadata, field, before.metadata[field]));
-  } else if (!isRecord(patched) || (before.metadata && !isRecord(patched.metadata)))
+  } else if (!isFields(patched) || (before.metadata && !isFields(patched.metadata)))
     return `the patch has left no ${before.kind}`;
   if (deepEqual(result, before)) return before;
   noteChange(handling.record, 'mutating', before, result);

@@ -1,10 +1,11 @@
 /** ApacheBench. Its output follows that of apache2-utils 2.4. */
+import { sum } from '../../../../../model/lists.ts';
 import type { BenchmarkReport } from '../../benchmark.ts';
 import { isAddress, type Trouble, type Url, urlOf } from '../../network.ts';
 import type { Io, Network, Run } from '../../world.ts';
 import { print, read } from '../io.ts';
 import { type Options, readOptions } from '../options.ts';
-import { basicAuth, type Carried, headBytes, nextReport, numberOf, questionFor, statisticsOf, sum } from './run.ts';
+import { basicAuth, type Carried, headBytes, nextReport, numberOf, questionFor, statisticsOf } from './run.ts';
 
 const BANNER = [
   'This is ApacheBench, Version 2.3',

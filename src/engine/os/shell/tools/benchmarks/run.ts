@@ -1,5 +1,6 @@
 /** What `ab`, `hey` and `httping` share. */
 
+import { sum } from '../../../../../model/lists.ts';
 import { encodeBase64 } from '../../../../api/base64.ts';
 import { addressInName } from '../../../network/outside-names.ts';
 import { OWN_PREFIX } from '../../assumptions.ts';
@@ -85,8 +86,6 @@ const NOTHING_SENT: BenchmarkReport = {
 export function headBytes({ status, headers, bytes }: NonNullable<BenchmarkReport['first']>): number {
   return headOf({ status, text: '', headers: { ...headers, 'Content-Length': `${bytes}` } }).join('\r\n').length + 4;
 }
-
-export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 export interface Statistics {
   readonly rows: readonly (readonly [ms: number, count: number])[];

@@ -9,3 +9,7 @@ export function groupBy<T, Key>(all: readonly T[], groupOf: (one: T) => Key): Ma
   }
   return groups;
 }
+
+export const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)];
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
