@@ -47,7 +47,7 @@ export const CI: readonly string[] = [
   'src/lessons/prove/outage-proof.test.ts',
   // Saved runs, replayed in full.
   'src/runs/saving/loading.test.ts',
-  'src/engine/inputs/restart.test.ts',
+  'src/released/snapshots/restart.test.ts',
   'src/runs/file/run-file.test.ts',
   'src/runs/saving/load.test.ts',
   'src/released/runs/released.test.ts',

@@ -24,6 +24,10 @@ const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
   'released/lessons/stop-names': ['ui/pages/embed/player/lesson-show.ts'],
   // What older figures have left to be guessed.
   'released/figures/extras': ['figures/read.ts'],
+  // The controls of a figure in a page that an earlier release has built.
+  'released/figures/controls': ['ui/pages/figure/figure.ts'],
+  'released/preferences': ['ui/session/preferences.ts'],
+  'released/snapshots/restart': ['engine/index.ts'],
   // Runs, and the names that earlier engines have generated.
   'released/runs/corrections': ['runs/saving/loading.ts'],
   'released/runs/old-names': ['lessons/play/generated-names.ts'],

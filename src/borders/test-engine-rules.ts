@@ -138,6 +138,8 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   // Only the entry for Node adds English sentences to the facts.
   if (isIn(target, 'words') && file === 'engine/sentences.ts') return undefined;
   if (target === 'engine/sentences' && file !== 'engine/index.ts') return 'the engine emits facts, not sentences';
+  // Only a program can bring a snapshot of another engine.
+  if (isIn(target, 'released/snapshots') && file === 'engine/index.ts') return undefined;
   if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
   if (isIn(file, 'engine/kernel'))
     return isIn(target, 'engine/kernel') ||

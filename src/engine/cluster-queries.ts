@@ -4,7 +4,6 @@ import type {
   Cause,
   ClusterOptions,
   Consequences,
-  Fault,
   FollowedRequest,
   LaptopView,
   NodeRules,
@@ -303,16 +302,9 @@ export class ClusterQueries {
     return pack(takeSnapshot(this.kernel, this.inputs, { withDisks: true }));
   }
 
-  /** Equal for equal clusters. It includes each fault's English sentence, because the digests of released runs do. */
-  digest(sentenceOf: (fault: Fault) => string): string {
-    const told = (active: ActiveFault) => {
-      const { id, fault, ...rest } = active;
-      return { id, fault, sentence: sentenceOf(fault), ...rest };
-    };
-    const { faults, planned } = this.inputs;
-    return digestOf(
-      takeSnapshot(this.kernel, { ...this.inputs, faults: faults.map(told), planned: planned.map(told) }),
-    );
+  /** Equal for equal clusters. */
+  digest(): string {
+    return digestOf(takeSnapshot(this.kernel, this.inputs));
   }
 
   /** @internal */

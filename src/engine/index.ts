@@ -19,14 +19,13 @@ import type {
   UsersView,
 } from '../model/cluster.ts';
 import { type Relations, relations } from '../model/objects/relations.ts';
-import { faultInDigest } from '../model/runs/fault-in-digest.ts';
+import { restartedState } from '../released/snapshots/restart.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
 import { type SchedulingDecision, FAULT_KINDS as WORDLESS_KINDS, SimulatedCluster as Wordless } from './cluster.ts';
 import { newState, stateOfMoment, stateOfSnapshot } from './cluster-state.ts';
 import { definitions } from './components.ts';
-import { restartedState } from './inputs/restart.ts';
 import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
@@ -241,10 +240,6 @@ export class SimulatedCluster extends Wordless implements Cluster {
 
   override fork(): SimulatedCluster {
     return continueFrom(this.moment());
-  }
-
-  override digest(): string {
-    return super.digest(faultInDigest);
   }
 
   override observe(listener: (frame: Frame) => void): () => void {

@@ -59,9 +59,3 @@ function fieldsOf(value: unknown, path: string): string[] {
   if (value === null || typeof value !== 'object') return [`${path}: ${value === null ? 'null' : typeof value}`];
   return [`${path}: object`, ...Object.entries(value).flatMap(([key, field]) => fieldsOf(field, `${path}.${key}`))];
 }
-
-/** Homework without the fields that only the reading of an old file adds. Tests of marks cover what those do. */
-export const withoutUpgrade = (homework: object): object =>
-  JSON.parse(
-    JSON.stringify(homework, (key, value) => (['assumes', 'told', 'lenient'].includes(key) ? undefined : value)),
-  );

@@ -3,7 +3,6 @@ import { part } from '../engine/kernel/parts.ts';
 import type { Query, QueryAnswers } from '../model/channel/query.ts';
 import { summaryOf } from '../model/protocol/ran-line.ts';
 import type { Run } from '../model/runs/run.ts';
-import { digestOf } from '../runs/saving/digest.ts';
 import { tryApply } from './try-apply.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
@@ -76,6 +75,6 @@ export function answerOf(
     case 'run':
       return run(query.isQuick, query.sight);
     case 'digest':
-      return digestOf(cluster);
+      return cluster.digest();
   }
 }

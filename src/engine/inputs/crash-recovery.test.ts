@@ -151,7 +151,7 @@ test('whoever looks on sees nothing twice, and a second time all is the same', (
     vi.restoreAllMocks();
     expect(new Set(seen).size).toBe(seen.length);
     expect(seen.length).toBeGreaterThan(100);
-    return { digest: cluster.digest(() => ''), marks, seen };
+    return { digest: cluster.digest(), marks, seen };
   });
   expect(runs[1]).toEqual(runs[0]);
 });

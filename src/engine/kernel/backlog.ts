@@ -107,14 +107,14 @@ export class Backlog implements Deferring {
   inOrder(): readonly Deferred[] {
     const { changes } = this.writes;
     if (this.sorted?.changes !== changes)
-      this.sorted = { changes, all: [...this.writes.values()].flat().sort((a, b) => (a.id ?? 0) - (b.id ?? 0)) };
+      this.sorted = { changes, all: [...this.writes.values()].flat().sort((a, b) => a.id - b.id) };
     return this.sorted.all;
   }
 
   markWritten(subject: string, lastId = Number.POSITIVE_INFINITY): void {
     this.writes.set(
       subject,
-      this.allOf(subject).map((one) => ((one.id ?? 0) <= lastId ? { ...one, isWritten: true } : one)),
+      this.allOf(subject).map((one) => (one.id <= lastId ? { ...one, isWritten: true } : one)),
     );
   }
 

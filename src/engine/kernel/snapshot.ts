@@ -15,8 +15,8 @@ export interface Snapshot {
   readonly now: number;
   readonly nextMessageId: number;
   readonly delivered: number;
-  /** How many of them since time moved last; absent in older ones. */
-  readonly atOnce?: number;
+  /** How many of them since time moved last. */
+  readonly atOnce: number;
   readonly pending: number;
   /** Values that several places share (API objects mostly), each once; places refer to it as `{ $: number }`. */
   readonly shared: readonly unknown[];
@@ -116,7 +116,7 @@ export function fill(kernel: Kernel, dump: Omit<Snapshot, 'shared'>, read: Trans
   kernel.now = dump.now;
   kernel.nextMessageId = dump.nextMessageId;
   kernel.delivered = dump.delivered;
-  kernel.atOnce = dump.atOnce ?? 0;
+  kernel.atOnce = dump.atOnce;
   const { agenda } = kernel;
   agenda.pending = dump.pending;
   for (const written of dump.machines) {
@@ -168,7 +168,8 @@ function disturb(kernel: Kernel, { active, broken }: DisturbancesDump): void {
   for (const [pair, { since, lost, held }] of broken) cutWires.broken.set(pair, { since, lost, held: [...held] });
 }
 
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null;
 
 /** Where a value was written first; undefined for the list of shared ones. */
 interface FirstOccurrence {
@@ -239,7 +240,7 @@ function isEmpty(value: object): boolean {
 /** Names that begin with a dollar sign are the snapshot's own. */
 const escaped = (name: string): string => (name.charCodeAt(0) === 36 ? `$${name}` : name);
 
-class Reader {
+export class Reader {
   protected readonly shared: readonly unknown[];
   private readonly done: unknown[] = [];
 
@@ -270,35 +271,6 @@ class Reader {
     const copy: Record<string, unknown> = {};
     for (const name in dump) copy[name[0] === '$' ? name.slice(1) : name] = this.read(dump[name]);
     return copy;
-  }
-}
-
-/** Reads the parts of another engine's snapshot that are asked for. The rest may be unreadable. */
-export class ForeignReader extends Reader {
-  /** One field of an object, still unread. */
-  field(dump: unknown, name: string): unknown {
-    return this.fieldsOf(dump)[name];
-  }
-
-  /** An object whose fields are read when they are used. */
-  lazily<T>(dump: unknown): T {
-    const object = {};
-    for (const [name, value] of Object.entries(this.fieldsOf(dump)))
-      Object.defineProperty(object, name, { get: () => this.read(value), enumerable: true });
-    return object as T;
-  }
-
-  private fieldsOf(dump: unknown): Record<string, unknown> {
-    if (!isObject(dump)) return {};
-    return typeof dump.$ === 'number' ? this.fieldsOf(this.shared[dump.$]) : dump;
-  }
-
-  /** The indexes of a table may have changed, so they are built anew. */
-  protected override value(dump: unknown): unknown {
-    if (!isObject(dump) || typeof dump.$table !== 'string') return super.value(dump);
-    const table = tableOfKind(dump.$table);
-    for (const [key, row] of dump.rows as [string, unknown][]) table.set(key, this.read(row));
-    return table;
   }
 }
 
@@ -334,8 +306,7 @@ class Digest {
     }
     let lanes: Lanes = Array.isArray(value) ? [1, 2] : [3, 4];
     for (const name in value) {
-      // What a component keeps only for the page decides nothing, and saved runs have digests without it.
-      // Nor do they have the counters of recent load, which follow from the requests that a digest does cover.
+      // What a component keeps only for the page decides nothing, and the counters of load follow from the requests.
       if (name === 'forDisplay' || name === 'recentLoad' || name === 'connectionTable') continue;
       if (value[name] !== undefined) lanes = join(join(lanes, this.text(name)), this.of(value[name]));
     }

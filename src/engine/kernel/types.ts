@@ -160,8 +160,9 @@ export interface Deferred {
   /** The message that led to it. */
   readonly cause: number;
   readonly value: object;
-  /** The first of the ids that are kept free for its messages, their sender and the server. Older snapshots have none. */
-  readonly id?: number;
+  /** The first of the ids that are kept free for its messages. */
+  readonly id: number;
+  /** The sender of those messages and its server, if they are known. */
   readonly from?: Address;
   readonly to?: Address;
   /** It has been written since, and is kept only for its cause. */

@@ -11,7 +11,7 @@ import { lastAtOrBefore } from '../kernel/message-log.ts';
 import type { Address, Body, Deferred, Message } from '../kernel/types.ts';
 
 export function messagesOfDeferred(kernel: Kernel, { id, at, by, cause, value, from, to }: Deferred): Message[] {
-  if (id === undefined || from === undefined || to === undefined) return [];
+  if (from === undefined || to === undefined) return [];
   const server = serverBehind(kernel, from, to);
   const state = kernel.state<ApiServerProcess>(server)?.server;
   const etcd = state ? etcdOf(state) : server.replace('apiserver', 'etcd');
@@ -40,14 +40,14 @@ export function findMessage(kernel: Kernel, id: number): Message | undefined {
   const logged = kernel.message(id);
   if (logged !== undefined) return logged;
   const all = kernel.backlog?.inOrder() ?? [];
-  const deferred = all[lastAtOrBefore(all, id, (one) => one.id ?? 0)];
+  const deferred = all[lastAtOrBefore(all, id, (one) => one.id)];
   return deferred && messagesOfDeferred(kernel, deferred).find((message) => message.id === id);
 }
 
 /** Like `MessageLog.from`, with those of the deferred Events in between. */
 export function* messagesFrom(kernel: Kernel, id: number): Generator<Message> {
   const all = kernel.backlog?.inOrder() ?? [];
-  let next = lastAtOrBefore(all, id, (one) => one.id ?? 0) + 1;
+  let next = lastAtOrBefore(all, id, (one) => one.id) + 1;
   function* deferredBefore(end: number): Generator<Message> {
     while ((all[next]?.id ?? end) < end) yield* messagesOfDeferred(kernel, all[next++] as Deferred);
   }

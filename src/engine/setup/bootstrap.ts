@@ -16,7 +16,7 @@ import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
 import { LAPTOP, type MachineLayout } from './machines.ts';
 import { autoscalerAddon } from './node-autoscaler.ts';
-import { installedVersion, leniencyOf } from './options.ts';
+import { installedVersion, waiversOf } from './options.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -82,7 +82,7 @@ export function switchOn(
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
   const { server } = layout;
-  const laptop = { name: LAPTOP, role: 'outside', ...installedVersion(options), ...leniencyOf(options) };
+  const laptop = { name: LAPTOP, role: 'outside', ...installedVersion(options), ...waiversOf(options) };
   kernel.addMachine(LAPTOP, laptop).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   if (!options.bare) startKubeadm(kernel, layout, options);

@@ -6,6 +6,7 @@ import { DEFAULT_VERSION, isVersion, RELEASES, unknownVersion } from '../../mode
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { isCIDR } from '../api/ip.ts';
 import { conntrackConfigOf } from '../os/network/conntrack.ts';
+import { WAIVED_IF_LENIENT, type Waivers } from '../os/node/start-rules.ts';
 
 /** Options of which no cluster can be made: which, and why, in one sentence. */
 export class OptionsError extends Error {
@@ -128,7 +129,7 @@ export const installedVersion = ({ version = DEFAULT_VERSION }: ClusterOptions):
   version === DEFAULT_VERSION ? {} : { version: RELEASES[version].kubernetes };
 
 /** The part of a machine's configuration that says how readily its pods start. */
-export const leniencyOf = ({ lenient }: ClusterOptions): { isLenient?: true } => (lenient ? { isLenient: true } : {});
+export const waiversOf = ({ lenient }: ClusterOptions): Waivers => (lenient ? { waived: WAIVED_IF_LENIENT } : {});
 
 /** How many etcd members the options ask for: as many as given, else 3 in profile `ha`, else one on each control plane. */
 export function etcdMembersOf({ etcdMembers, profile }: ClusterOptions, controlPlanes: number): number {

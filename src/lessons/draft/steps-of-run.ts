@@ -35,7 +35,7 @@ export function waysOf(command: Command): Step[][] {
 
 /** Nothing is lost if such a command ends early. */
 const onlyWatches = ({ ran }: Command): boolean =>
-  ran !== undefined && leavesNoTrace(ran) && ran.access?.reads.includes('objects') === true;
+  ran !== undefined && leavesNoTrace(ran) && ran.access.reads.includes('objects');
 
 /** The same for a lesson's one terminal. A command that was still running at the next action must not delay that. */
 export function waysBefore(command: Command, nextAt = Infinity): Step[][] {

@@ -24,6 +24,8 @@ export interface LessonSignature {
   readonly given?: string;
   /** Tells apart two revisions of a lesson whose hashes are the same. The first hand-ins lack it. */
   readonly revision?: number;
+  /** The link is of an earlier release, so the student's cluster is `lenient`, whatever the teacher's lesson is by now. */
+  readonly lenient?: true;
 }
 
 /** The file that a student hands in. It is released, so fields may be added, and none may change its meaning. */

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { digestOf } from '../../runs/saving/digest.ts';
 import { open } from '../../runs/saving/test-runs.ts';
 import type { HandIn } from '../format/homework.ts';
 import type { Lesson, Question } from '../format/lesson.ts';
@@ -38,7 +37,7 @@ it('marks tasks, a question and a goal, and gives the run that the student had',
   const { done, run, ignored } = gradeOf({ lesson, work: student.handIn(), withRun: true });
   // The student handed in a second after the fix, before the goal had lasted.
   expect([done, ignored]).toEqual([[true, true, true, true], 0]);
-  expect(run && digestOf(open(run).player.cluster)).toBe(digestOf(student.history.cluster));
+  expect(run && open(run).player.cluster.digest()).toBe(student.history.cluster.digest());
   expect(rowOf(unfixed)).toMatchObject({ points: [2, 1, 0, 0], notes: [] });
 });
 
@@ -229,6 +228,6 @@ it("marks an operator by what the student's own code did, and the saved run play
   const student = writing('parent.spec.replicas');
   const { done, run } = gradeOf({ lesson: homework, work: student.handIn(), withRun: true });
   expect(done).toEqual([true]);
-  expect(run && digestOf(open(run).player.cluster)).toBe(digestOf(student.history.cluster));
+  expect(run && open(run).player.cluster.digest()).toBe(student.history.cluster.digest());
   expect(rowOf(writing('(() => { for (;;); })()').handIn(), homework)?.points).toEqual([0]);
 });

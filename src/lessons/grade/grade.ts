@@ -56,7 +56,7 @@ function lookEveryMs(sinceInputMs: number): number {
 export function gradeOf(question: GradeQuestion, allowance: Allowance = { limit: USUAL_LIMIT }): Grade {
   const { lesson, work, withRun } = question;
   const possible = possibleRulesOf(work, lesson).slice(0, withRun ? 1 : undefined);
-  const readings = possible.map((rules) => ({ rules, lesson: underRules(lesson, rules) }));
+  const readings = possible.map((rules) => ({ rules, lesson: underRules(lesson, rules, work) }));
   // Most lessons are read alike by several releases, and one replay does for those.
   const texts = readings.map((one) => JSON.stringify(one.lesson));
   const grades = readings

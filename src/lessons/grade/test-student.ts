@@ -21,11 +21,11 @@ export class Student {
   private readonly answers: Record<number, number> = {};
   private readonly seed: number;
 
-  constructor(lesson: Lesson, seed = 1) {
+  constructor(given: Lesson | Homework, seed = 1) {
     loadAllParts();
-    this.homework = JSON.parse(JSON.stringify(homeworkOf(lesson)));
+    this.homework = JSON.parse(JSON.stringify('format' in given ? given : homeworkOf(given)));
     this.seed = seed;
-    this.history = new History(createCluster({ ...lesson.cluster, seed }), () => 0);
+    this.history = new History(createCluster({ ...this.homework.lesson.cluster, seed }), () => 0);
     this.next();
   }
 

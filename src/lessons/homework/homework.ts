@@ -183,7 +183,7 @@ function goalOf(goal: Goal, marking: Marking): Goal {
 }
 
 /** It is in the student's link, so it hashes nothing secret: a hash of the right answers could be found by trying. */
-export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'revision'>> {
+export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'revision' | 'lenient'>> {
   const { title, cluster, vary, stops } = lesson;
   const files = studentFilesOf(lesson);
   // Reading a file may set `literal` and `lenient`, which must not make it another lesson.

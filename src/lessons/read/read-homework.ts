@@ -1,5 +1,5 @@
 import { readJson } from '../../model/text/read-json.ts';
-import { upgraded } from '../../released/lessons/upgrade.ts';
+import { upgradedHomework } from '../../released/lessons/upgrade.ts';
 import { complaintsOf } from '../../runs/schema/check.ts';
 import type { Homework } from '../format/homework.ts';
 import { MAX_LESSON_BYTES } from '../format/lesson.ts';
@@ -18,5 +18,5 @@ export function readHomework(text: string): Homework | { readonly problem: strin
   if (homework.version !== 1) return { problem: TEXT.file.otherVersion };
   const complaint = [...complaintsOf(homework.lesson, LESSON_SCHEMA)].find(([path]) => !LEFT_OUT.test(path));
   if (complaint !== undefined) return { problem: `${TEXT.noHomework} ${complaint[1]}` };
-  return { ...homework, lesson: upgraded(homework.lesson) };
+  return upgradedHomework(homework);
 }

@@ -105,21 +105,11 @@ export interface FigureControls {
   readonly task?: string;
   /** Only the architecture has them. */
   readonly parts?: readonly ShownPart[];
-  /** A page that was built by an earlier version has one of these instead of the lists. */
-  readonly button?: string;
-  readonly switch?: ShownSetting;
-  readonly slider?: ShownSetting;
 }
 
-export const shownButtons = ({ buttons, button }: FigureControls): readonly string[] =>
-  buttons ?? (button ? [button] : []);
-
 /** Whether it has one button, whose first press is recorded as a film. On a slide, that press is among its steps. */
-export const hasLoneButton = (controls: FigureControls): boolean =>
-  !controls.isPlayable && shownButtons(controls).length > 0;
-
-export const shownSettings = ({ settings, switch: toggle, slider }: FigureControls): readonly ShownSetting[] =>
-  settings ?? [toggle ?? slider ?? []].flat();
+export const hasLoneButton = ({ isPlayable, buttons = [] }: FigureControls): boolean =>
+  !isPlayable && buttons.length > 0;
 
 /** A component that the reader of the architecture can choose. */
 export interface ShownPart {

@@ -8,8 +8,8 @@ export interface RanLine {
   readonly outputFrom: number;
   /** The latest ones, in the order in which they began. Aliases and functions are not among them, only what they ran. */
   readonly commands: readonly RanCommand[];
-  /** What it has read and changed so far, with its scripts and jobs. Older snapshots lack it. */
-  readonly access?: Access;
+  /** What it has read and changed so far, with its scripts and jobs. */
+  readonly access: Access;
   /** How many of its commands in containers have not said what they did there, because they have not ended. */
   readonly openSessions?: number;
 }
@@ -30,10 +30,10 @@ export interface RanCommand {
 
 /** False only if the line is known to have changed nothing. A request that was refused is not a change. */
 export const hasWritten = ({ access, openSessions = 0 }: RanLine): boolean =>
-  access === undefined || access.writes.length > 0 || openSessions > 0;
+  access.writes.length > 0 || openSessions > 0;
 
 /** Whether a run would be the same without the line. Even a `GET` makes an app work and log. */
-export const leavesNoTrace = (line: RanLine): boolean => !hasWritten(line) && !line.access?.reads.includes('apps');
+export const leavesNoTrace = (line: RanLine): boolean => !hasWritten(line) && !line.access.reads.includes('apps');
 
 /** What the page needs to know of a line to show its output. */
 export interface LineSummary {

@@ -13,7 +13,8 @@ import { chartLimitsIn } from '../play/chart-limits.ts';
 import { tryChartPolicies } from '../play/policy-blocks.ts';
 import { chartValuesOf } from '../shared/chart-values.ts';
 
-const cluster = restore(JSON.parse(sample('17140cd0/more/imported.snapshot.json.gz')));
+// The sample was saved from the sources, so its engine has the same name as that of these tests.
+const cluster = restore({ ...JSON.parse(sample('17140cd0/more/imported.snapshot.json.gz')), engine: '17140cd0' });
 cluster.advance(90_000);
 const map = appMapOf(cluster);
 const objectAt = (kind: string, name: string): KubernetesObject => cluster.get(kind, 'default', name)!;

@@ -9,8 +9,10 @@ import { gradeOf } from '../../lessons/grade/grade.ts';
 import { Student } from '../../lessons/grade/test-student.ts';
 import { csvOf, type Row, rowsOf, withGrade } from '../../lessons/homework/gradebook.ts';
 import { withLaterStops } from '../../lessons/homework/hand-in.ts';
-import { signatureOf } from '../../lessons/homework/homework.ts';
+import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
 import { lessonOf } from '../../lessons/homework/test-example.ts';
+import { readHomework } from '../../lessons/read/read-homework.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 
 const FOLDER = 'src/released/testdata/lessons/';
 const TEXT = readFileSync(`${FOLDER}disputed.lesson.yaml`, 'utf8');
@@ -126,4 +128,26 @@ it('an invented tag still runs for an earlier hand-in, and in a lesson of format
   ];
   expect(rows.map(({ points }) => points)).toEqual([[1], [0], [1], [0]]);
   expect(rows.flatMap(({ notes }) => notes)).toEqual([]);
+});
+
+it('new work from an earlier link is marked as it ran on the page, also against a lesson of today’s format', () => {
+  const task = '{text: Run it., until: {pods: run=web, are: ready}, solution: [kubectl run web --image=nginx]}';
+  const text = `lesson: 1\ntitle: Tags\nstops: [{name: Run, say: Done., tasks: [${task}]}]`;
+  const today = lessonOf(text.replace('lesson: 1', 'lesson: 2'));
+  const link = homeworkOf(today, 'tasks');
+  const outcomes = [1, 2].map((format) => {
+    const homework = readHomework(JSON.stringify({ ...link, lesson: { ...link.lesson, lesson: format } }));
+    if ('problem' in homework) throw new Error(homework.problem);
+    const student = new Student(homework).type('kubectl run web --image=someone/web:nope', 20);
+    const { status } = student.history.cluster.get('Pod', 'default', 'web') as Pod;
+    return { phase: status?.phase, work: student.handIn() };
+  });
+  expect(outcomes.map(({ phase, work }) => [phase, rowOf(work, today).points])).toEqual([
+    ['Running', [1]],
+    ['Pending', [0]],
+  ]);
+  const { work = {} } = outcomes[0] ?? {};
+  expect(rowOf(work, lessonOf(text))).toMatchObject({ points: [1], notes: [] });
+  // A student who edits the file gains nothing in a lesson that names its rules.
+  expect(rowOf(work, lessonOf(`rules: 4\n${text}`)).points).toEqual([0]);
 });

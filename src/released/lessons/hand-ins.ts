@@ -55,9 +55,9 @@ function needsThirdRelease({ cluster = {}, stops }: Lesson): boolean {
   );
 }
 
-/** The lesson whose marks under today's rules are those that the earlier `rules` gave. */
-export function underRules(lesson: Lesson, rules: number): Lesson {
-  if (rules >= MARKING_RULES) return lesson;
+/** The lesson whose marks under today's rules are those that the student's page gave to this work under its `rules`. */
+export function underRules(lesson: Lesson, rules: number, { of }: HandIn): Lesson {
+  if (rules >= MARKING_RULES) return of.lenient ? withFormerStarts(lesson) : lesson;
   const stops = lesson.stops.map((stop) => stopUnder(stop, rules));
   return withFormerStarts({ ...lesson, stops: rules === 1 ? withLeakedFiles(stops, lesson) : stops });
 }

@@ -2,6 +2,7 @@
  * Turns a lesson of format 1 into one of today's format. Format 1 guessed some things from a lesson's sentences. These
  * guesses run here, once and on the author's own wording, and their results become the fields that say the same today.
  */
+import type { Homework } from '../../lessons/format/homework.ts';
 import type { Lesson, Stop, Task } from '../../lessons/format/lesson.ts';
 import { isForPicture } from '../../lessons/format/tasks.ts';
 import { withAssumptions } from './guesses/assumptions.ts';
@@ -20,6 +21,13 @@ const isOld = ({ lesson }: { readonly lesson: number }): boolean => lesson === 1
 export function upgradedFile(lesson: Lesson): Lesson {
   if (!isOld(lesson)) return lesson;
   return withFormerStarts(upgraded(withOwnCommandsCounted(withConditionsAsWorded(lesson))));
+}
+
+/** Its cluster starts as that of the same lesson's file does. The signature says so, and goes into the hand-in. */
+export function upgradedHomework(homework: Homework): Homework {
+  if (!isOld(homework.lesson)) return homework;
+  const lesson = withFormerStarts(upgraded(homework.lesson));
+  return { ...homework, lesson, of: { ...homework.of, ...(lesson.cluster?.lenient && { lenient: true }) } };
 }
 
 /** For a lesson that an earlier release has read, as in homework or a released text. Its conditions are final. */

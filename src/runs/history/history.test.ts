@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../../engine/cluster.ts';
 import { type ClusterOptions, createCluster, type Fault } from '../../engine/index.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import { digestOf } from '../saving/digest.ts';
 import { HISTORY_BYTES } from './checkpoints.ts';
 import { History } from './history.ts';
 
@@ -81,21 +80,21 @@ describe('the past of a run', { timeout: 300_000 }, () => {
           history.advanceTo(history.cluster.now + 10_000, () => left-- <= 0);
           act(history, what);
           go(history, ms);
-          seen.push({ at: history.cluster.now, digest: digestOf(history.cluster) });
+          seen.push({ at: history.cluster.now, digest: history.cluster.digest() });
         }
         const newest = seen.at(-1) as { at: number; digest: string };
         for (const { at, digest } of seen.toReversed()) {
           history.seek(at);
-          expect(digestOf(history.cluster)).toBe(digest);
+          expect(history.cluster.digest()).toBe(digest);
         }
         for (const { at, digest } of seen) {
           history.advanceTo(at);
-          expect(digestOf(history.cluster)).toBe(digest);
+          expect(history.cluster.digest()).toBe(digest);
         }
         expect(history.isPast).toBe(false);
         history.seek(0);
         history.seek(Number.POSITIVE_INFINITY);
-        expect(digestOf(history.cluster)).toBe(newest.digest);
+        expect(history.cluster.digest()).toBe(newest.digest);
       }),
       { numRuns: 6 },
     );
@@ -136,7 +135,7 @@ describe('branches', () => {
     go(history, 60_000);
     act(history, { act: 'scale', ref, replicas: 4 });
     go(history, 60_000);
-    const main = digestOf(history.cluster);
+    const main = history.cluster.digest();
 
     history.seek(30_000);
     expect(history.isPast).toBe(true);
@@ -156,14 +155,14 @@ describe('branches', () => {
     ]);
     expect(current).toBe(2);
 
-    const other = digestOf(history.cluster);
+    const other = history.cluster.digest();
     history.seek(Number.POSITIVE_INFINITY, 1);
-    expect(digestOf(history.cluster)).toBe(main);
+    expect(history.cluster.digest()).toBe(main);
     history.seek(90_000, 2);
-    expect(digestOf(history.cluster)).toBe(other);
+    expect(history.cluster.digest()).toBe(other);
     history.seek(10_000);
     history.seek(Number.POSITIVE_INFINITY);
-    expect(digestOf(history.cluster)).toBe(other);
+    expect(history.cluster.digest()).toBe(other);
   });
 
   it('are renamed and deleted; not the one that is shown', () => {
@@ -179,10 +178,10 @@ describe('branches', () => {
     history.remove(1);
     history.remove(1);
     go(history, 5_000);
-    const digest = digestOf(history.cluster);
+    const digest = history.cluster.digest();
     history.seek(2_000);
     history.seek(10_000);
-    expect(digestOf(history.cluster)).toBe(digest);
+    expect(history.cluster.digest()).toBe(digest);
     history.seek(1_000, 1);
     expect(history.branch).toBe(2);
   });
@@ -212,6 +211,6 @@ describe('a cluster that minikube replaces', () => {
     expect(history.cluster.get('Deployment', 'default', 'web')).toBeDefined();
     history.seek(0, 1);
     history.advanceTo(newest);
-    expect(digestOf(history.cluster)).toEqual(digestOf(cluster));
+    expect(history.cluster.digest()).toEqual(cluster.digest());
   });
 });

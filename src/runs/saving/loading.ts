@@ -4,7 +4,6 @@ import { RunOfFirstReleases } from '../../released/runs/first-releases.ts';
 import { titleOf } from '../history/act-title.ts';
 import type { History } from '../history/history.ts';
 import { type Script, scriptOf } from '../history/playhead.ts';
-import { digestOf } from './digest.ts';
 import { differencesOf } from './ending.ts';
 
 const PATIENCE_MS = 120_000;
@@ -38,7 +37,7 @@ export class Loading {
   /** Call this at the end of the run, before another time of it is shown. */
   report(): LoadReport {
     const { history, run, old } = this;
-    const isSame = run.digest === undefined || run.digest === digestOf(history.cluster);
+    const isSame = run.digest === undefined || run.digest === history.cluster.digest();
     const differsAt = history.differs?.at ?? (isSame ? undefined : run.until.at);
     const mayDiffer = differsAt !== undefined || run.digest === undefined;
     if (mayDiffer && old) this.finishCommands();

@@ -4,7 +4,6 @@ import type { Query } from '../../model/channel/query.ts';
 import type { Run, RunActs, RunInput } from '../../model/runs/run.ts';
 import type { History } from '../history/history.ts';
 import { isBefore, type RecordedInput } from '../history/playhead.ts';
-import { digestOf } from './digest.ts';
 import { endingOf } from './ending.ts';
 import { choicesToSave } from './saved-choices.ts';
 
@@ -21,7 +20,7 @@ const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInpu
 /** With the digest and a summary of its end, so that whoever replays it can tell whether it ends the same. */
 export function wholeRunOf(history: History, options: ClusterOptions, sight?: object): Run {
   const end = history.playheadAt(Number.POSITIVE_INFINITY)?.cluster;
-  return { ...runOf(history, options, sight), ...(end && { digest: digestOf(end), ending: endingOf(end) }) };
+  return { ...runOf(history, options, sight), ...(end && { digest: end.digest(), ending: endingOf(end) }) };
 }
 
 /** The shown branch as a run; without a history, an empty one. The objects that `sight` names keep their names too. */

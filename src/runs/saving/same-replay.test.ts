@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Act } from '../../model/protocol/act.ts';
-import { digestOf } from './digest.ts';
 import { open, Player } from './test-runs.ts';
 
 const ask = (name: string): Act => ({ act: 'ask', users: { name, to: 'Service/default/web', perSecond: 2 } });
@@ -15,7 +14,7 @@ it('several acts at one instant replay with the same digest', () => {
   const player = withWeb();
   for (const name of ['one', 'two']) player.history.input(ask(name), () => {});
   player.act({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }, 2_000);
-  expect(digestOf(open(player.save()).player.cluster)).toBe(digestOf(player.cluster));
+  expect(open(player.save()).player.cluster.digest()).toBe(player.cluster.digest());
 });
 
 it('after a node is added, users come in by the same node as in a copy of the cluster', () => {
@@ -24,5 +23,5 @@ it('after a node is added, users come in by the same node as in a copy of the cl
   player.act({ act: 'machine', command: { do: 'add' } }, 60_000);
   const copy = player.cluster.fork();
   for (const cluster of [player.cluster, copy]) cluster.advanceTo(cluster.now + 2_000);
-  expect(digestOf(copy)).toBe(digestOf(player.cluster));
+  expect(copy.digest()).toBe(player.cluster.digest());
 });

@@ -162,8 +162,8 @@ describe('in a cluster', () => {
     [{ any: [{ pods: 'nobody' }, [{ pods: 'friend' }, { pods: 'cache' }]] }, true],
     [{ not: { pods: 'app=web', namespace: '*' } }, false],
   ])('%j is %s, and asking changes nothing', (condition, expected) => {
-    const digest = cluster.digest(String);
+    const digest = cluster.digest();
     expect(watch.holds(condition)).toBe(expected);
-    expect(cluster.digest(String)).toBe(digest);
+    expect(cluster.digest()).toBe(digest);
   });
 });

@@ -4,7 +4,7 @@ import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
 import { lessonOf } from '../../lessons/homework/test-example.ts';
 import { readHomework } from '../../lessons/read/read-homework.ts';
 import { fromPayload } from '../../runs/file/payload.ts';
-import { fieldsLost, SAMPLES, sample, withoutUpgrade } from '../test-released.ts';
+import { fieldsLost, SAMPLES, sample } from '../test-released.ts';
 import { run as check } from './check.ts';
 import { run as drill } from './drill.ts';
 import { run as grade } from './grade.ts';
@@ -18,7 +18,21 @@ it('a strictly marked lesson keeps its hashes, and its link opens the same homew
   expect(signatureOf(lesson)).toMatchObject({ stops: '178gk41', setup: '1bmku2j', given: 'jj0ny0' });
   const payload = /homework=([\w-]+)/.exec(sample('c8ab79a5/keep-it-up.homework.link.txt'))?.[1] ?? '';
   const homework = readHomework(await fromPayload(payload, 'lesson'));
-  expect(withoutUpgrade(homework)).toEqual(withoutUpgrade({ ...homeworkOf(lesson, 'tasks'), needsId: true }));
+  const today = homeworkOf(lesson, 'tasks');
+  const [first, second, third] = today.lesson.stops;
+  const stops = [
+    { ...first, assumes: { intro: ['shop', 'menu', 3, 2] } },
+    { ...second, assumes: { intro: ['site'] } },
+    third,
+  ];
+  expect(homework).toEqual({
+    ...today,
+    of: { ...today.of, lenient: true },
+    needsId: true,
+    lesson: { ...today.lesson, stops },
+  });
+  expect(today.lesson.cluster).toEqual({ version: '1.36', workers: 2, lenient: true });
+  expect(stops.map((stop) => stop?.tasks?.map(({ told }) => told))).toEqual([['all', ['menu']], ['all'], undefined]);
 });
 
 it('a hand-in gets the same marks, in the same CSV', async () => {

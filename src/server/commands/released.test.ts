@@ -6,7 +6,7 @@ import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
 import { lessonOf } from '../../lessons/homework/test-example.ts';
 import { readHomework } from '../../lessons/read/read-homework.ts';
 import { fromPayload } from '../../runs/file/payload.ts';
-import { fieldsLost, SAMPLES, sample, withoutUpgrade } from '../test-released.ts';
+import { fieldsLost, SAMPLES, sample } from '../test-released.ts';
 import { run as check } from './check.ts';
 import { run as drill } from './drill.ts';
 import { run as grade } from './grade.ts';
@@ -17,16 +17,36 @@ const SIGNATURE = { title: 'Open a shop', stops: 'wz148j', setup: '2gl61z' };
 const homeworkFiles = (version: string): string[] =>
   ['lesson.yaml', 'hand-in.json'].map((name) => `${SAMPLES}${version}/open-a-shop.${name}`);
 
+// The first link withholds the condition of its second task, so no value is left that its text could fail to tell.
 it.each([
-  { version: 'dbdfc09f', marking: 'safe', of: SIGNATURE, needsId: undefined },
-  { version: '17140cd0', marking: 'tasks', of: { ...SIGNATURE, given: '16dq23' }, needsId: true },
+  { version: 'dbdfc09f', marking: 'safe', of: SIGNATURE, needsId: undefined, told: 'all' },
+  { version: '17140cd0', marking: 'tasks', of: { ...SIGNATURE, given: '16dq23' }, needsId: true, told: ['shop'] },
 ] as const)('a lesson of $version keeps its hashes, and its link opens the same homework', async (released) => {
-  const { version, marking, of, needsId } = released;
+  const { version, marking, of, needsId, told } = released;
   const lesson = lessonOf(sample(`${version}/open-a-shop.lesson.yaml`));
   expect(signatureOf(lesson)).toMatchObject(of);
   const payload = /homework=([\w-]+)/.exec(sample(`${version}/open-a-shop.homework.link.txt`))?.[1] ?? '';
   const homework = readHomework(await fromPayload(payload, 'lesson'));
-  expect(withoutUpgrade(homework)).toEqual(withoutUpgrade({ ...homeworkOf(lesson, marking), of, needsId }));
+  const today = homeworkOf(lesson, marking);
+  const [first, second, third] = today.lesson.stops;
+  const [deploy, expose] = first?.tasks ?? [];
+  const tasks = [
+    { ...deploy, told: 'all' },
+    { ...expose, told },
+  ];
+  const stops = [
+    { ...first, assumes: { intro: ['shop', 'web', 3, 1] }, tasks },
+    { ...second, assumes: { intro: [2, 8, 'nodes', 'placement', 'requests'] } },
+    { ...third, assumes: { intro: ['requests'] }, goal: { ...third?.goal, told: 'all' } },
+  ];
+  const cluster = { workers: 2, nodeResources: { cpu: '2' }, lenient: true };
+  expect(lesson.cluster).toEqual(cluster);
+  expect(homework).toEqual({
+    ...today,
+    of: { ...of, lenient: true },
+    needsId,
+    lesson: { ...today.lesson, cluster, stops },
+  });
 });
 
 it('a hand-in of dbdfc09f gets the same marks, in the same CSV', async () => {

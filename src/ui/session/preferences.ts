@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Telling } from '../../model/protocol/story.ts';
+import { upgradedPreferences } from '../../released/preferences.ts';
 
 export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
 
@@ -76,7 +77,7 @@ export function readPreferences(storage: () => Storage): Partial<Preferences> {
   try {
     const kept: unknown = JSON.parse(storage().getItem(STORAGE_KEY) ?? '{}');
     if (typeof kept !== 'object' || kept === null) return {};
-    const entries = Object.entries(chosen(kept)).filter(([name, value]) => {
+    const entries = Object.entries(upgradedPreferences(kept)).filter(([name, value]) => {
       if (!Object.hasOwn(DEFAULTS, name)) return false;
       const choices = CHOICES[name];
       if (choices !== undefined) return choices.includes(value);
@@ -86,13 +87,6 @@ export function readPreferences(storage: () => Storage): Partial<Preferences> {
   } catch {
     return {};
   }
-}
-
-/** The first version opened the dock by itself on a high screen and kept that as if it had been chosen. */
-function chosen(kept: object): object {
-  if ('version' in kept) return kept;
-  const { dockOpen: _, ...rest } = kept as Partial<Preferences>;
-  return rest;
 }
 
 /** Puts the theme where tokens.css looks for it. */

@@ -10,10 +10,7 @@ import { classNameOf, LOCAL_PATH, LOCAL_PATH_NAMESPACE } from '../../api/volumes
 import { complete } from './bootstrap.ts';
 import { current, type Handling, type Result, unchanged } from './server.ts';
 
-/**
- * A cluster that was made without addons, or by an earlier version, has no provisioner. It is stored together with the
- * first claim that needs it.
- */
+/** If a cluster has no provisioner, as one without addons, it is stored together with the first claim that needs it. */
 export function withProvisioner(handling: Handling, result: Result): Result {
   if (handling.info.resource !== kinds.persistentvolumeclaims || result.type !== 'write' || !result.object)
     return result;

@@ -99,16 +99,15 @@ const newTroubles = defineTable<KnownTrouble>('cloud/troubles');
 /** A cloud with the cluster's machines and nothing else; after a crash, with all that it had. */
 export function createCloud(config: CloudConfig, disk: unknown): CloudState {
   const fresh = { work: newWork(), troubles: newTroubles(), isChecking: false };
+  if (disk !== undefined) return { ...(disk as CloudState), ...fresh };
   const groups = newGroups();
   for (const group of config.groups ?? []) groups.set(group.name, group);
-  // The disk of an older snapshot has no groups.
-  const ofGroups = { groups, launches: newLaunches() };
-  if (disk !== undefined) return { ...ofGroups, ...(disk as CloudState), ...fresh };
   const instances = newInstances();
   for (const instance of config.instances) instances.set(instance.name, instance);
   return {
     ...fresh,
-    ...ofGroups,
+    groups,
+    launches: newLaunches(),
     instances,
     balancers: newBalancers(),
     routes: newRoutes(),

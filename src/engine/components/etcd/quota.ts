@@ -19,7 +19,7 @@ export const quotaOf = ({ config }: Pick<EtcdState, 'config'>): number => config
 const roomOf = (state: EtcdState): number =>
   quotaOf(state) < 0 ? Number.POSITIVE_INFINITY : quotaOf(state) - fileBytes(state.store);
 
-export const hasAlarm = ({ alarms }: Store): boolean => alarms !== undefined && alarms.length > 0;
+export const hasAlarm = ({ alarms }: Store): boolean => alarms.length > 0;
 
 /** What the member answers at this path if the alarm fails its check. `/livez` and `/readyz` do not look at it. */
 export const failedHealth = (store: Store, path: string): string | undefined =>
@@ -48,16 +48,15 @@ export const hasOverflowed = (state: EtcdState): boolean => roomOf(state) <= 0 &
 /** What a member proposes when it is full; undefined if its alarm is raised already. */
 export function alarmOf({ store, raft }: EtcdState): AlarmRequest | undefined {
   const { id } = raft as Raft;
-  return store.alarms?.includes(id) ? undefined : { type: 'alarm', requestId: 0, raisedBy: id };
+  return store.alarms.includes(id) ? undefined : { type: 'alarm', requestId: 0, raisedBy: id };
 }
 
 /** Raises one member's alarm, or disarms all. */
 export function applyAlarm(state: EtcdState, { requestId, raisedBy }: AlarmRequest, effects: Effect[]): EtcdReply {
   const { store } = state;
-  const { alarms = [] } = store;
   if (raisedBy === undefined) store.alarms = [];
-  else if (!alarms.includes(raisedBy)) {
-    store.alarms = [...alarms, raisedBy];
+  else if (!store.alarms.includes(raisedBy)) {
+    store.alarms = [...store.alarms, raisedBy];
     const line = `{"level":"warn","ts":"{iso}","msg":"message exceeded backend quota; raising alarm","quota-size-bytes":${quotaOf(state)},"error":"etcdserver: no space"}`;
     if (raisedBy === state.raft?.id) effects.push(log(line));
   }

@@ -52,7 +52,7 @@ function dataBytesOf(store: Store): number {
 export function countBytes(store: Store, bytes: number): void {
   const before = dataBytesOf(store);
   store.dataBytes = before + bytes;
-  store.peakBytes = Math.max(store.peakBytes ?? 0, before, before + bytes);
+  store.peakBytes = Math.max(store.peakBytes, before, before + bytes);
 }
 
 const inPages = (bytes: number): number => EMPTY_BYTES + Math.ceil(bytes / PAGE_BYTES) * PAGE_BYTES;

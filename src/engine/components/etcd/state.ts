@@ -63,12 +63,12 @@ export interface Store {
   readonly log: Table<readonly EtcdEvent[]>;
   readonly leases: Table<Lease>;
   nextLease: number;
-  /** The members that have raised the NOSPACE alarm. Older snapshots lack this and the sizes. */
-  alarms?: readonly string[];
+  /** The members that have raised the NOSPACE alarm. */
+  alarms: readonly string[];
   /** The size of the data (size.ts); 0 until it has been measured. */
-  dataBytes?: number;
+  dataBytes: number;
   /** The most that it has been since this member's last defragmentation. */
-  peakBytes?: number;
+  peakBytes: number;
 }
 
 /** A client that waits for its proposal to be applied. */

@@ -1,8 +1,10 @@
 /** Tokens, Secrets and the downward API are kept in a tmpfs that is no larger than the pod's memory limit. */
+
 import type { Container, Pod, Volume } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { LEAST_MEMORY_LIMIT } from '../../os/cri/memory-limits.ts';
+import { enforces } from '../../os/node/start-rules.ts';
 import type { Kubelet } from './kubelet.ts';
 import { containersOf, initContainersOf } from './resources.ts';
 
@@ -16,7 +18,7 @@ export function tinyMemoryLimitOf({ state }: Kubelet, pod: Pod): number | undefi
     if (!containersOf(pod).every(isLimited) || !initContainersOf(pod).every(isLimited)) return undefined;
     limit = requestsOf(pod, 'limits').memoryBytes;
   }
-  return limit < LEAST_MEMORY_LIMIT && !state.config.isLenient ? limit : undefined;
+  return limit < LEAST_MEMORY_LIMIT && enforces(state.config, 'least-memory') ? limit : undefined;
 }
 
 export const isInMemory = ({ secret, projected, downwardAPI }: Volume): boolean =>

@@ -31,7 +31,7 @@ export type KubeletConfig = Pick<
   | 'boots'
   | 'manyNodes'
   | 'copied'
-  | 'isLenient'
+  | 'waived'
 > & {
   /** It has read its files, and is told when its static pods change. */
   readonly isAdministered?: true;

@@ -2,11 +2,13 @@
  * Holds a component back until it has what `api-needs.ts` lists. Its connection to the API server is no packet, so the
  * runtime looks at the node's rules before it starts the process. A healthy cluster sets no timer here.
  */
+
 import type { ClientState } from '../../api/client/state.ts';
 import { isStrictSubset } from '../../api/ip.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
 import type { EditedRules } from '../../os/network/edited-rules.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
+import { enforces } from '../../os/node/start-rules.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { apiNeedsOf } from './api-needs.ts';
 import { componentOf, startComponent } from './component-processes.ts';
@@ -32,7 +34,7 @@ interface Rules {
 
 /** The components of a copied cluster have worked in the real one. */
 const needsOf = ({ config }: ContainerdState, row: Container): ReturnType<typeof apiNeedsOf> =>
-  config.isLenient || config.copied ? undefined : apiNeedsOf(row);
+  enforces(config, 'api-access') && !config.copied ? apiNeedsOf(row) : undefined;
 
 export const retryLater = ({ id }: Container): Effect => timer(`api/${id}`, RETRY_MS, { periodic: true });
 

@@ -2,6 +2,7 @@ import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
+import { enforces, type Waivers } from '../../os/node/start-rules.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
@@ -58,7 +59,7 @@ function remembered(key: string, find: () => Image): Image {
 const RESERVED_HOST = /\.(example\.(com|net|org)|example|invalid|test)$/i;
 
 /** Why a registry does not have an image, as containerd words it; undefined if it has. */
-export function pullError(reference: ImageReference, isLenient = false): PullError | undefined {
+export function pullError(reference: ImageReference, machine: Waivers = {}): PullError | undefined {
   const { domain, tag, digest } = reference;
   const full = canonicalName(reference);
   if (!canBeRepository(familiarName(reference))) {
@@ -73,7 +74,8 @@ export function pullError(reference: ImageReference, isLenient = false): PullErr
   if (RESERVED_HOST.test(host))
     return unreachable(reference, 'Unknown', `lookup ${host} on ${NODE_NAME_SERVER}:53: no such host`);
   const image = imageOf(reference);
-  if (digest !== '' || (canBeTag(image, tag) && (isLenient || !seemsInvented(image, tag)))) return undefined;
+  const isInvented = enforces(machine, 'real-tags') && seemsInvented(image, tag);
+  if (digest !== '' || (canBeTag(image, tag) && !isInvented)) return undefined;
   return unresolved('NotFound', full, `${full}: not found`);
 }
 

@@ -75,7 +75,7 @@ export function launchOf(state: ContainerdState, container: Container, files = f
     declaredPorts: statedPortsOf(container.config),
     hasOpenInput: container.config.stdin !== undefined,
     taskMs: isTask ? TASK_MS : undefined,
-    isLenient: state.config.isLenient,
+    waived: state.config.waived,
     memoryLimit: linux.memoryLimitBytes,
     security,
     chance: () => Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,

@@ -53,7 +53,7 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
     const down = state.registryFaults.some((fault) => fault === '*' || fault === full);
     const refused = down
       ? registryDown(reference)
-      : pull.description === undefined && pullError(reference, state.config.isLenient);
+      : pull.description === undefined && pullError(reference, state.config);
     if (refused) return end(state, key, pull, { code: refused.code, error: refused.message });
     const present = state.images.get(full);
     if (present && (pull.description === undefined || (imageFor(pull).isAssumedHealthy && state.config.copied)))

@@ -12,6 +12,7 @@ import type {
 } from '../../os/cri/messages.ts';
 import { nodeFiles } from '../../os/node/node-files.ts';
 import { parseResolvConf } from '../../os/node/resolv-conf.ts';
+import { enforces } from '../../os/node/start-rules.ts';
 import { finish, forget } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
@@ -77,7 +78,7 @@ function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxCo
 }
 
 function nodeDnsOf(state: ContainerdState): DnsConfig {
-  if (state.config.isLenient || !state.files.has(RESOLV_CONF)) return NODE_DNS;
+  if (!enforces(state.config, 'node-dns') || !state.files.has(RESOLV_CONF)) return NODE_DNS;
   return parseResolvConf(nodeFiles(state, 0).readFile(RESOLV_CONF) ?? '');
 }
 

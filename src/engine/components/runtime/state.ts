@@ -190,8 +190,7 @@ export interface Meter {
   readonly at: number;
   readonly windowMs: number;
   readonly millis: number;
-  /** Older snapshots lack it. */
-  readonly answeredMs?: number;
+  readonly answeredMs: number;
 }
 
 /** What a container has wanted and been allowed from this moment on. `end` is the reason for which it has ended. */

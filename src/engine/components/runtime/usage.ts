@@ -46,6 +46,6 @@ function read(state: ContainerdState, row: Container, now: number): Meter {
   if (before && windowMs < MIN_WINDOW_MS) return before;
   const backlog = state.recentLoad?.backlogs.get(row.id);
   const answeredMs = backlog ? countersOf(backlog, now).cpuMs : 0;
-  const millis = burningMillis(state, row) + (before ? ((answeredMs - (before.answeredMs ?? 0)) * 1000) / windowMs : 0);
+  const millis = burningMillis(state, row) + (before ? ((answeredMs - before.answeredMs) * 1000) / windowMs : 0);
   return { at: now, answeredMs, windowMs, millis: Math.min(millis, row.config.linux.cpuLimitMillis || millis) };
 }

@@ -1,6 +1,7 @@
 import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Env } from '../../kernel/types.ts';
+import { enforces } from '../../os/node/start-rules.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { Failure, InputPending } from '../../os/shell/failure.ts';
@@ -100,7 +101,7 @@ export function worldOf(
     isBusybox,
     memoryMax: linux.memoryLimitBytes || undefined,
     user: userOf(container),
-    keepsCarriageReturns: !state.config.isLenient,
+    keepsCarriageReturns: enforces(state.config, 'line-ends'),
     isUnknownImage: !launch.image.known,
     assume: context.isTyped ? undefined : (assumption) => void assumptions.push(assumption),
     random: () => env.random(),

@@ -49,7 +49,7 @@ function endsWithoutTrace(copy: Cluster, terminal: string, text: string, size?: 
   copy.advanceTo(kernel.now + LONGEST_MS, (message) => {
     hasArrived ||= message.id === typed?.id;
     hasEnded = hasArrived && copy.terminal(terminal, Number.MAX_SAFE_INTEGER).waitsFor === 'command';
-    return hasEnded || newLines().some(({ access }) => access?.writes.length);
+    return hasEnded || newLines().some(({ access }) => access.writes.length);
   });
   return hasEnded && newLines().every(leavesNoTrace);
 }

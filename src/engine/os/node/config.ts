@@ -2,9 +2,10 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MachineRole } from '../../../model/cluster.ts';
 import type { CopiedNode } from '../../../model/state/options.ts';
 import type { Address } from '../../kernel/types.ts';
+import type { Waivers } from './start-rules.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */
-export interface MachineConfig {
+export interface MachineConfig extends Waivers {
   readonly name: string;
   readonly role: MachineRole;
   readonly internalIP: string;
@@ -41,8 +42,6 @@ export interface MachineConfig {
   readonly agents?: readonly { readonly component: string; readonly config: object }[];
   /** It has the packages, and nobody had run kubeadm on it when it was first switched on. */
   readonly isBare?: true;
-  /** The cluster has the option `lenient`. */
-  readonly isLenient?: true;
   /** Files that it has from the beginning, in addition to those of the packages. */
   readonly files?: Readonly<Record<string, string>>;
   /** Other control-plane nodes have joined, although there is no load balancer. */

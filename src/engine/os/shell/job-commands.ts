@@ -1,13 +1,13 @@
 import { jobNamed, jobsOf } from './jobs.ts';
 import type { Special } from './machine.ts';
-import { childrenOf, quoted } from './state.ts';
+import { quoted } from './state.ts';
 import { print } from './tools/io.ts';
 
 /** `wait` no longer waits for a job that is disowned. */
 const disown: Special = (m, args) => {
   const targets = args.filter((word) => !word.startsWith('-'));
   const pids = (targets.length > 0 ? targets : ['%%']).map((target) => jobNamed(jobsOf(m), target)?.pid);
-  if (!args.includes('-h')) m.s.children = childrenOf(m.s).filter((pid) => !args.includes('-a') && !pids.includes(pid));
+  if (!args.includes('-h')) m.s.children = m.s.children.filter((pid) => !args.includes('-a') && !pids.includes(pid));
   return 0;
 };
 
@@ -15,7 +15,7 @@ const disown: Special = (m, args) => {
 const listJobs: Special = (m, args, _cleanup, io) => {
   const { s } = m;
   const pids =
-    [childrenOf(s), ...(m.isBash ? s.subs.map(({ outer }) => outer.children ?? []).reverse() : [])].find(
+    [s.children, ...(m.isBash ? s.subs.map(({ outer }) => outer.children).reverse() : [])].find(
       (some) => some.length > 0,
     ) ?? [];
   const lines = pids.flatMap((pid, i) => {

@@ -1,16 +1,7 @@
 import { part } from '../../kernel/parts.ts';
 import { Failure } from './failure.ts';
 import type { Machine } from './machine.ts';
-import {
-  childrenOf,
-  type Frame,
-  IDLE,
-  type Job,
-  type Mutable,
-  type ShellState,
-  type ShellWait,
-  signalShell,
-} from './state.ts';
+import { type Frame, IDLE, type Job, type Mutable, type ShellState, type ShellWait, signalShell } from './state.ts';
 import type { JobStatus } from './world.ts';
 
 /** Jobs of one script, those that have ended included. */
@@ -51,19 +42,18 @@ export function fork(m: Machine): void {
   ]);
   const own = { pid: ++s.lastPid, frames: [frame], outs: [Object.fromEntries(outs)], traps: {}, jobs: [], partial: '' };
   const state = { ...s, ...IDLE, ...own, children: [], vars: { ...s.vars } };
-  const siblings = childrenOf(s).slice(-JOBS_MAX);
   if (!m.world.jobs) s.jobs = [...s.jobs, { state, wait: AT_ONCE }];
   const pid = m.world.jobs?.detach(state) ?? String(state.pid);
   if (typeof m.streams.outs[1] === 'number') part('shell-tools').jobPipes.hold(m, pid);
   m.ownVars['!'] = pid;
-  s.children = [...siblings, pid];
+  s.children = [...s.children.slice(-JOBS_MAX), pid];
   s.status = 0;
 }
 
 const statusesOf = (s: ShellState): JobStatus[] =>
   s.jobs.map(({ state, wait }) => ({
     pid: String(state.pid),
-    number: childrenOf(s).indexOf(String(state.pid)) + 1,
+    number: s.children.indexOf(String(state.pid)) + 1,
     code: wait.for === 'exit' ? wait.code : undefined,
   }));
 
@@ -93,14 +83,14 @@ export function waitForJobs(m: Machine, args: readonly string[]): number | Shell
   const { s } = m;
   const [signal] = s.signals;
   if (signal !== undefined && s.subs.length === 0) return killedBy(signal);
-  const children = childrenOf(s);
+  const { children } = s;
   // A subshell numbers its own jobs from 1.
   const all = jobsOf(m).map((job) => (s.subs.length > 0 ? { ...job, number: children.indexOf(job.pid) + 1 } : job));
   const own = all.filter(({ pid }) => children.includes(pid));
   const isNext = args.includes('-n');
   const targets = args.filter((word) => !word.startsWith('-'));
   // The status of a job that `wait -n` has taken can still be asked for.
-  const isOuter = (pid: string): boolean => s.subs.some(({ outer }) => outer.children?.includes(pid));
+  const isOuter = (pid: string): boolean => s.subs.some(({ outer }) => outer.children.includes(pid));
   const known = isNext ? own : all.filter((job) => own.includes(job) || (job.code !== undefined && !isOuter(job.pid)));
   const named = targets.map((target) => jobNamed(known, target));
   const meant = targets.length > 0 ? named.filter((job) => job !== undefined) : own;

@@ -4,7 +4,6 @@ import { matchesPattern } from './regex.ts';
 import {
   type Captured,
   type Cleanup,
-  childrenOf,
   type Depths,
   END_WITH,
   type Frame,
@@ -142,7 +141,7 @@ export class Machine implements Scope {
   /** What a subshell changes is as before when it ends. */
   startSub(next: Sub['next'], deadline?: number): void {
     const { vars, exported, functions, options, traps, cwd } = this.s;
-    const outer = { vars: { ...vars }, exported, functions, options, traps, cwd, children: childrenOf(this.s) };
+    const outer = { vars: { ...vars }, exported, functions, options, traps, cwd, children: this.s.children };
     this.s.subs = [...this.s.subs, { outer, depths: this.depths, next, ...(deadline !== undefined && { deadline }) }];
     this.s.traps = {};
     this.s.children = [];

@@ -53,25 +53,14 @@ function takeTurn({ run, recorder }: Live, before: Progress, reply?: unknown): O
   recorder.recorded = [reply === undefined ? {} : { value: reply }];
   const { done, value } = run.next(reply);
   if (done) return value;
-  const { kubectlVersion, hasKuberc } = recorder;
   // Frozen, so that storing it does not search all earlier turns for drafts again.
-  const progress = Object.freeze({
-    ...before,
-    ...(kubectlVersion && { kubectlVersion }),
-    ...(hasKuberc && { hasKuberc }),
-    turns: [...before.turns, withoutDrafts(recorder.recorded)],
-  });
+  const progress = Object.freeze({ ...before, turns: [...before.turns, withoutDrafts(recorder.recorded)] });
   live.set(progress, { run, recorder });
   return { wait: 'ask' in value ? { for: 'call', call: value } : value, progress };
 }
 
-function replayed(
-  program: Program,
-  argv: readonly string[],
-  io: Io,
-  { turns, kubectlVersion, hasKuberc }: Progress,
-): Live {
-  const recorder = new Recorder(io, kubectlVersion, hasKuberc);
+function replayed(program: Program, argv: readonly string[], io: Io, { turns }: Progress): Live {
+  const recorder = new Recorder(io);
   const run = program(argv, recorder.io) as Run;
   for (const turn of turns) {
     recorder.replay = turn.values();
@@ -87,15 +76,8 @@ class Recorder {
   replay: Iterator<Recorded, undefined> | undefined;
   readonly io: Io;
 
-  constructor(
-    public real: Io,
-    public kubectlVersion?: string,
-    public hasKuberc = false,
-  ) {
-    const world = this.watched(() => this.real.world, {
-      kubectlVersion: () => this.recordVersion(),
-      hasKuberc: (path: string) => this.recordKuberc(path),
-    });
+  constructor(public real: Io) {
+    const world = this.watched(() => this.real.world);
     this.io = this.watched(() => this.real, { world });
   }
 
@@ -109,16 +91,6 @@ class Recorder {
           this.record(() => Reflect.apply(Reflect.get(source(), key) as typeof member, undefined, args));
       },
     }) as T;
-  }
-
-  private recordVersion(): string | undefined {
-    if (!this.replay) this.kubectlVersion ??= this.real.world.kubectlVersion?.();
-    return this.kubectlVersion;
-  }
-
-  private recordKuberc(path: string): boolean {
-    if (!this.replay) this.hasKuberc = this.real.world.readFile(path) !== undefined;
-    return this.hasKuberc;
   }
 
   private record(get: () => unknown): unknown {

@@ -43,8 +43,8 @@ export interface Settings {
   readonly options: string;
   readonly traps: Readonly<Record<string, string>>;
   readonly cwd: string;
-  /** The process ids of the jobs that it has started and not yet waited for. Older snapshots lack it. */
-  readonly children?: readonly string[];
+  /** The process ids of the jobs that it has started and not yet waited for. */
+  readonly children: readonly string[];
 }
 
 /** A script in the middle of its work: plain data, replaced and never changed in place. */
@@ -125,10 +125,6 @@ export interface Cleanup {
 /** A program that waits, as plain data: all that it has been told since it began, in one list for each turn. */
 export interface Progress {
   readonly turns: readonly (readonly Recorded[])[];
-  /** The answer to `kubectlVersion`. It is kept outside the turns, so that snapshots without it still replay. */
-  readonly kubectlVersion?: string;
-  /** The answer to `hasKuberc`, which is kept here for the same reason. */
-  readonly hasKuberc?: boolean;
   /** What it has left for itself when it began again. */
   readonly carried?: unknown;
 }
@@ -166,6 +162,7 @@ export function startShell(argv: readonly string[], env: Readonly<Record<string,
     options: '',
     traps: {},
     cwd: '/',
+    children: [],
     status: 0,
     partial: '',
     jobs: [],
@@ -191,9 +188,6 @@ export const IDLE = {
 /** Whether it waits for jobs: in `wait`, or without a command for those that write to its pipe. */
 export const waitsForJobs = ({ pending, captures }: ShellState): boolean =>
   pending ? pending.argv[0] === 'wait' : captures.at(-1)?.jobs !== undefined;
-
-export const childrenOf = ({ children, jobs }: ShellState): readonly string[] =>
-  children ?? jobs.map(({ state }) => String(state.pid));
 
 /** Delivers a signal: a trap runs once the command in the foreground is over; without a trap nothing happens. */
 export function signalShell(state: ShellState, signal: string): ShellState {

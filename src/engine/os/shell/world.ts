@@ -12,8 +12,6 @@ export interface ShellWorld extends FileSystem {
   random(): number;
   /** The version of the kubectl that is installed here; undefined for the default version. */
   readonly kubectlVersion?: () => string | undefined;
-  /** Whether kubectl's preferences are at this path. The shell provides it to programs that wait (process.ts). */
-  readonly hasKuberc?: (path: string) => boolean;
   /** A program of the world's own, which comes before the tools of the same name. */
   readonly find?: (argv: readonly string[]) => Program<never> | undefined;
   /** A world that keeps the jobs itself: `detach` runs the copy of the shell that `&` has made, and gives its process id. */

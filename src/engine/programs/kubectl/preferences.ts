@@ -34,16 +34,13 @@ function namedKuberc({ argv, env }: Invocation): string | undefined {
 export const kubercPath = (invocation: Invocation): string =>
   absolute(invocation, namedKuberc(invocation) ?? `${invocation.env.HOME ?? ''}/.kube/kuberc`);
 
-/**
- * Undefined if there is no file, or if it is not to be used. With `world`, a missing file costs no system call, so
- * snapshots of a waiting kubectl that never made that call still replay.
- */
+/** Undefined if there is no file, or if it is not to be used. With `world`, a missing file costs no system call. */
 export function* readPreferences(invocation: Invocation, world?: ShellWorld): Run<Preferences | undefined> {
   const { env } = invocation;
   const named = namedKuberc(invocation);
   if (env.KUBERC === 'off' || env.KUBECTL_KUBERC === 'false') return undefined;
   const path = kubercPath(invocation);
-  const text = world?.hasKuberc?.(path) === false ? undefined : yield* readFile(path);
+  const text = world && world.readFile(path) === undefined ? undefined : yield* readFile(path);
   if (text === undefined && named) throw unusable(`kuberc error kuberc: open ${named}: no such file or directory`);
   if (!text) return undefined;
   const value = parseYaml(text).documents[0]?.value as (Preferences & { kind?: string }) | undefined;

@@ -31,7 +31,7 @@ export function noteSettings(step: LaptopStep, terminal: string, before: ShellSt
   if (!deepEqual(settingsOf(before), settingsOf(after))) noteAccess(step, terminal, writing('shell'));
 }
 
-function settingsOf(state: ShellState): Settings {
+function settingsOf(state: ShellState): Omit<Settings, 'children'> {
   const { vars, exported, functions, options, traps, cwd } = state.subs[0]?.outer ?? state;
   const own = Object.entries(vars).filter(([name]) => !SET_BY_SHELL.test(name));
   return { vars: Object.fromEntries(own), exported, functions, options, traps, cwd };
@@ -72,7 +72,7 @@ function accessOfQuery(query: MachineQuery): Access | undefined {
   switch (query.kind) {
     case 'find':
     case 'apiServer':
-    case 'isLenient':
+    case 'enforces':
       return undefined;
     case 'network':
       return accessOfQuestion(query.question);

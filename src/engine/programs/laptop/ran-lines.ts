@@ -47,7 +47,7 @@ export function noteAccess({ laptop, env }: LaptopStep, shell: string, access: A
   const start = lineOfShell(laptop, shell);
   const index = lines.findLastIndex(({ outputFrom }) => outputFrom === start);
   const line = lines[index];
-  if (line?.access === undefined) return;
+  if (line === undefined) return;
   const joined = joinAccess(line.access, access);
   if (sessions === 0 && deepEqual(joined, line.access)) return;
   keep(

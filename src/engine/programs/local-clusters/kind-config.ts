@@ -144,7 +144,7 @@ function networkingOf(networking: Fields): ClusterOptions {
   };
 }
 
-/** In a lenient cluster, kind installs its network plugin and kube-proxy whatever its configuration says. */
+/** Without the rule `optional-addons`, kind installs its network plugin and kube-proxy whatever its configuration says. */
 export function withAllAddons(config: KindConfig): KindConfig {
   const { networkPlugin, kubeProxy, ...options } = config.plan.options;
   const ignored = [...config.ignored];

@@ -17,7 +17,7 @@ import {
   contextOf,
   currentCluster,
   DEFAULT_ACCOUNT,
-  isLenient,
+  isEnforced,
   machines,
   noteOtherRelease,
   replaceCluster,
@@ -117,7 +117,7 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
     return fail(io, FAILED + error.message);
   }
   const { networkPlugin = true, kubeProxy = true } = config.plan.options;
-  if (!(networkPlugin && kubeProxy) && (yield* isLenient(io))) config = withAllAddons(config);
+  if (!(networkPlugin && kubeProxy) && !(yield* isEnforced(io, 'optional-addons'))) config = withAllAddons(config);
   const { name, plan, extras, images, ignored } = config;
   const old = yield* currentCluster();
   if (old?.tool === 'kind' && old.name === name)

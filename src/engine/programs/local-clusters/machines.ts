@@ -1,9 +1,11 @@
 /** What kind and minikube do to the machines: one cluster takes the place of another, and the laptop stays. */
+
 import type { ActiveFault, ClusterOptions } from '../../../model/cluster.ts';
 import { type KubernetesVersion, nearestVersion } from '../../../model/versions/releases.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
+import { enforces, type StartRule } from '../../os/node/start-rules.ts';
 import { forgetEntry } from '../../packets/entry.ts';
 import { forgetNetworks } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
@@ -26,7 +28,7 @@ declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists the machines, after switching them on or off if `power` is given. */
     readonly machines: { readonly asked: { readonly power?: boolean }; readonly result: readonly MachineSummary[] };
-    readonly isLenient: { readonly asked: object; readonly result: boolean };
+    readonly enforces: { readonly asked: { readonly rule: StartRule }; readonly result: boolean };
     /** Without a plan there is no cluster afterwards. The result is the plan's version, or else the laptop's. */
     readonly replaceCluster: { readonly asked: { readonly plan?: ClusterPlan }; readonly result: KubernetesVersion };
   }
@@ -45,7 +47,7 @@ export const ANSWERS: Answerers = {
       if (power !== undefined) kernel[power ? 'powerOn' : 'powerOff'](name);
       return { name, role, internalIP, kubeletVersion, isOn: machine.powered };
     }),
-  isLenient: (_asked, { site }) => laptopIn(site.kernel).isLenient === true,
+  enforces: ({ rule }, { site }) => enforces(laptopIn(site.kernel), rule),
   replaceCluster: ({ plan }, { site }) => {
     const { kernel } = site;
     const news = { type: 'machineNews', isNewData: true, replaced: hasWork(site) ? 'work' : 'nothing' } as const;
@@ -53,7 +55,7 @@ export const ANSWERS: Answerers = {
     kernel.post(KUBECTL, `machine@${LAPTOP}`, news, kernel.now, kernel.current, false);
     const laptop = laptopIn(kernel);
     const version = plan?.options.version ?? nearestVersion(laptop.version);
-    if (plan) addMachines(kernel, { ...plan, options: { ...plan.options, version, lenient: laptop.isLenient } });
+    if (plan) addMachines(kernel, { ...plan, options: { ...plan.options, version, lenient: laptop.waived && true } });
     return version;
   },
 };

@@ -51,7 +51,7 @@ function status(io: NodeIo, line: CommandLine, all: readonly Endpoint[]): number
   return rows(io, line, STATUS_TITLES, members.map(statusCells), json) || Number(members.length < all.length);
 }
 
-const errorsOf = ({ raft, store: { alarms = [] } }: Reached): string[] => [
+const errorsOf = ({ raft, store: { alarms } }: Reached): string[] => [
   ...(raft.leader === '' ? ['etcdserver: no leader'] : []),
   ...alarms.map(alarmLine),
 ];
@@ -117,5 +117,5 @@ function health(io: NodeIo, line: CommandLine, all: readonly Endpoint[]): number
 
 function healthProblem(member: Reached | undefined): string | undefined {
   if (!member?.raft.leader) return TIMED_OUT;
-  return hasAlarm(member.store) ? `Active Alarm(s): ${member.store.alarms?.map(() => 'NOSPACE ').join('')}` : undefined;
+  return hasAlarm(member.store) ? `Active Alarm(s): ${member.store.alarms.map(() => 'NOSPACE ').join('')}` : undefined;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { bytesInUse } from '../../components/etcd/size.ts';
 import { restore } from '../../index.ts';
-import { typeLine, typist } from '../../testing/typist.ts';
+import { typist } from '../../testing/typist.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 const LOG_IN = `export ETCDCTL_CACERT=${PKI}/ca.crt ETCDCTL_CERT=${PKI}/server.crt ETCDCTL_KEY=${PKI}/server.key`;
@@ -30,8 +31,9 @@ describe('one member', () => {
     expect(status().dbSize - before).toBeGreaterThan(400_000);
     expect(status().dbSize - before).toBeLessThan(450_000);
     const old = JSON.stringify(cluster.snapshot()).replace(/"(alarms|dataBytes|peakBytes)"/g, '"no $1"');
-    const [measured] = statusesIn(typeLine(restore(JSON.parse(old)), 'etcdctl endpoint status -w json').output);
-    expect(measured?.dbSizeInUse).toBe(status().dbSizeInUse);
+    const store = restore({ ...JSON.parse(old), engine: 'another' }).store();
+    expect(store).toMatchObject({ alarms: [], dataBytes: 0 });
+    expect(store && bytesInUse(store)).toBe(status().dbSizeInUse);
   });
 
   it("saves a snapshot as a container's command", () => {

@@ -125,13 +125,13 @@ function compaction(io: NodeIo, line: CommandLine, { host }: Reached): number {
 }
 
 function listAlarms(io: NodeIo, line: CommandLine, member: Reached): number {
-  const { alarms = [] } = member.store;
+  const { alarms } = member.store;
   if (formatOf(line, 'simple', 'json') === 'simple') return print(io, alarms.map(alarmLine));
   const raised = alarms.map((id) => ({ memberID: numberOf(id), alarm: 1 }));
   return print(io, [jsonText({ header: headerOf(member), alarms: raised.length > 0 ? raised : undefined })]);
 }
 
-function disarm(io: NodeIo, line: CommandLine, { host, store: { alarms = [] } }: Reached): number {
+function disarm(io: NodeIo, line: CommandLine, { host, store: { alarms } }: Reached): number {
   return askMember(io, line, host, { type: 'alarm', requestId: io.world.request.id }, alarms.map(alarmLine).join('\n'));
 }
 

@@ -50,9 +50,8 @@ declare module '../../kernel/parts.ts' {
 
 function answerersOf(kind: MachineQuery['kind']): Answerers {
   if (kind in ANSWERERS) return ANSWERERS;
-  return part(
-    ['machines', 'isLenient', 'replaceCluster', 'docker'].includes(kind) ? 'local-clusters' : 'administration',
-  ).answerers;
+  return part(['machines', 'enforces', 'replaceCluster', 'docker'].includes(kind) ? 'local-clusters' : 'administration')
+    .answerers;
 }
 
 const ANSWERERS: Answerers = {

@@ -21,7 +21,6 @@ import { createWorkerSource } from '../../../client/client.ts';
 import type { LineListeners } from '../../../client/engine-connection.ts';
 import type { ToWorker } from '../../../model/channel/messages.ts';
 import type { Run } from '../../../model/runs/run.ts';
-import { digestOf } from '../../../runs/saving/digest.ts';
 import { withFewerFrames } from '../../../worker/frames/fewer-frames.ts';
 import { Host } from '../../../worker/host.ts';
 import { createCluster } from '../../session/cluster.ts';
@@ -237,7 +236,7 @@ class Person {
 
   async #reload(): Promise<void> {
     const run = await this.#run();
-    const digest = isInPast(this.#session) ? undefined : digestOf(realCluster());
+    const digest = isInPast(this.#session) ? undefined : realCluster().digest();
     this.leave();
     this.#session = this.#open();
     let isLoaded = false;
@@ -245,7 +244,7 @@ class Person {
       isLoaded = true;
     });
     for (let tries = 0; !isLoaded && tries < 1_000; tries++) await pass(1);
-    if (digest !== undefined) expect(digestOf(realCluster()), this.#story).toBe(digest);
+    if (digest !== undefined) expect(realCluster().digest(), this.#story).toBe(digest);
     this.#session.source.play();
   }
 

@@ -26,7 +26,7 @@ export async function showWork(
     .finally(engine.close);
   if (!isStillWanted()) return;
   // Work that goes on is ticked off by the rules under which it was begun.
-  const opened = source ?? underRules(lesson, rules);
+  const opened = source ?? underRules(lesson, rules, work);
   const index = visits.length - 1;
   const stop = lesson.stops[index];
   const visit = visits[index];

@@ -1,6 +1,6 @@
 /** The controls of one figure. They only report what the reader does; the player decides what follows. */
 
-import { type FigureControls, listOfValues, shownButtons, shownSettings } from '../../../model/figures/controls.ts';
+import { type FigureControls, listOfValues } from '../../../model/figures/controls.ts';
 import type { FigureCommand } from './api.ts';
 import { h, icon, prose } from './dom.ts';
 import { fill, type SettingControl, settingControl } from './setting.ts';
@@ -29,8 +29,7 @@ export class Controls {
   readonly done = h('b', { role: 'status' });
 
   constructor(controls: FigureControls, obey: (command: FigureCommand) => void) {
-    const { canPlay, isPlayable, hasUsers, task } = controls;
-    const labels = shownButtons(controls);
+    const { canPlay, isPlayable, hasUsers, task, buttons: labels = [], settings = [] } = controls;
     const canGoLive = isPlayable || labels.length > 0;
     const buttonFor = (
       command: 'toggle' | 'forward' | 'restart' | 'menu',
@@ -66,7 +65,7 @@ export class Controls {
       showShare(track, controls.isAtEnd ? 1 : 0);
       this.track = track;
     }
-    this.settings = shownSettings(controls).map((setting, index) =>
+    this.settings = settings.map((setting, index) =>
       settingControl(setting, (value) => obey({ command: 'set', index, value })),
     );
     this.showValues(listOfValues(controls.value));

@@ -1,4 +1,5 @@
 /** `figures/figure.js`: shows the first frame of a figure, and loads its player when the reader wants more. */
+import { upgradedControls } from '../../../released/figures/controls.ts';
 import { type FigureCommand, type FigurePlayer, type FigureScope, loadScript } from './api.ts';
 import styles from './figure.css?inline';
 import { dropSpareFragments } from './markers.ts';
@@ -55,7 +56,7 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
   const start = (): void => {
     if (!isOpen) return;
     view.followTheme();
-    if (data.still) view.showStill(data.still);
+    if (data.still) view.showStill({ ...data.still, controls: upgradedControls(data.still.controls) });
     else if (!data.isOnSlide) near.observe(host);
     if (host.clientWidth) view.resize(host.clientWidth);
     // It is the player that fits a figure to its slide.

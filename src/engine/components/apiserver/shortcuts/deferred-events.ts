@@ -51,7 +51,7 @@ export function deferredWrites(backlog: Deferring, subjects: readonly string[], 
     const value = storedEvent(one);
     return { key: keyOfEvent(value), value, ttlMs: expiryOf(one) - now };
   });
-  return { subjects, events, lastId: all.reduce((last, { id = 0 }) => Math.max(last, id), 0) };
+  return { subjects, events, lastId: all.reduce((last, { id }) => Math.max(last, id), 0) };
 }
 
 export const keyOfEvent = ({ metadata }: KubernetesObject): string =>
@@ -64,9 +64,7 @@ const stored = new WeakMap<object, KubernetesObject>();
 export function storedEvent({ at, by, value }: Deferred): KubernetesObject {
   let event = stored.get(value);
   if (event === undefined) {
-    // The backlog of an older snapshot holds whole Events.
-    const sent = 'involvedObject' in value ? value : eventOf(value as Occurrence);
-    const { object } = decode(kinds.events, sent) as { object: KubernetesObject };
+    const { object } = decode(kinds.events, eventOf(value as Occurrence)) as { object: KubernetesObject };
     const time = toRFC3339(at);
     const writer = { manager: by, operation: 'Update', time, reset: NO_RESET } as const;
     const managedFields = [...entriesForCreate(object, fieldTypeOf(kinds.events.kind), writer)];

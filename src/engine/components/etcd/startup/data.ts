@@ -45,7 +45,7 @@ export function snapshotText(snapshot: Snapshot): string {
   return `etcd snapshot ${hashOf(content)}\n${content}\n`;
 }
 
-export function snapshotOf({ revision, nextLease, keys, leases, alarms = [] }: Store): Snapshot {
+export function snapshotOf({ revision, nextLease, keys, leases, alarms }: Store): Snapshot {
   return {
     ...(alarms.length > 0 && { alarms }),
     revision,

@@ -1,5 +1,6 @@
 import type { Route } from '../../../os/cri/image-description.ts';
 import type { ContainerConfig } from '../../../os/cri/messages.ts';
+import type { Waivers } from '../../../os/node/start-rules.ts';
 import { SUCCEEDS } from '../../../os/shell/assumptions.ts';
 import type { Stat } from '../../../os/shell/file-system.ts';
 import type { Assumption } from '../../../os/shell/world.ts';
@@ -68,7 +69,7 @@ export interface Behaviour {
 }
 
 /** All that decides what a program does. */
-export interface Launch {
+export interface Launch extends Waivers {
   readonly image: Image;
   readonly argv: readonly string[];
   readonly cwd: string;
@@ -83,8 +84,6 @@ export interface Launch {
   readonly isPrepared?: boolean;
   /** A script starts it, and not the runtime. */
   readonly isInScript?: boolean;
-  /** The cluster has the option `lenient`. */
-  readonly isLenient?: boolean;
   /** 0: none. */
   readonly memoryLimit: number;
   readonly security: ContainerConfig['security'];

@@ -5,8 +5,6 @@ import {
   type FigureControls,
   hasLoneButton,
   listOfValues,
-  shownButtons,
-  shownSettings,
   type Values,
   valuesOf,
 } from '../../../../model/figures/controls.ts';
@@ -167,14 +165,14 @@ export class Playback implements FigurePlayer, Stepped {
       case 'touch':
         return { touch: said.touch.act, label: said.touch.label };
       case 'set':
-        return shownSettings(controls)[index]?.isLive ? { setting: index, value: said.value } : undefined;
+        return controls.settings?.[index]?.isLive ? { setting: index, value: said.value } : undefined;
       case 'act':
         return isLive ? { step: typeof said.act === 'string' ? said.act : { act: said.act as never } } : undefined;
       case 'press': {
         const isUnderWay = this.#moves.length > 0 || (this.#ms > 0 && this.#ms < (this.#film?.durationMs ?? 0));
         // A slide has the film of the press ready before its first step.
         const needsCluster = isLive || (isUnderWay && this.#haltMs !== 0);
-        return needsCluster && index < shownButtons(controls).length ? { button: index } : undefined;
+        return needsCluster && index < (controls.buttons?.length ?? 0) ? { button: index } : undefined;
       }
       default:
         return undefined;

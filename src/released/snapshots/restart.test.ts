@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../engine/index.ts';
 import type { Deployment, Pod } from '../../model/api/generated/types.ts';
-import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../index.ts';
 
 /** Written by the released engines, with the objects that they had. If this fails, the format of a disk has changed. */
 function released(version: string): { snapshot: Snapshot; objects: string[] } {
-  const file = new URL(`../testdata/snapshots/${version}.json.gz`, import.meta.url);
+  const file = new URL(`../../engine/testdata/snapshots/${version}.json.gz`, import.meta.url);
   return JSON.parse(gunzipSync(readFileSync(file)).toString());
 }
 

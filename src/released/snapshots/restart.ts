@@ -3,25 +3,23 @@
  * format, so such a cluster comes back as after a power cut: every machine that was running boots again.
  */
 
+import type { InputState, KernelAndInputs } from '../../engine/inputs/state.ts';
+import { beginUsers } from '../../engine/inputs/users/begin.ts';
+import { newUsersState } from '../../engine/inputs/users/state.ts';
+import { Backlog, type BacklogDump } from '../../engine/kernel/backlog.ts';
+import type { Disturbance } from '../../engine/kernel/disturbances.ts';
+import { Kernel } from '../../engine/kernel/kernel.ts';
+import { part } from '../../engine/kernel/parts.ts';
+import type { Snapshot } from '../../engine/kernel/snapshot.ts';
+import { nearestTick } from '../../engine/kernel/time.ts';
+import { componentOf, type Definitions, hostOf, type Machine, type Process } from '../../engine/kernel/types.ts';
+import type { MachineConfig } from '../../engine/os/node/config.ts';
+import type { KubectlState } from '../../engine/programs/api-client/state.ts';
+import { startKubeadm, takeShortcuts } from '../../engine/setup/bootstrap.ts';
+import { LAPTOP, planMachines } from '../../engine/setup/machines.ts';
 import type { Fault } from '../../model/cluster.ts';
-import { Backlog, type BacklogDump } from '../kernel/backlog.ts';
-import type { Disturbance } from '../kernel/disturbances.ts';
-import { Kernel } from '../kernel/kernel.ts';
-import { part } from '../kernel/parts.ts';
-import { ForeignReader, type Snapshot } from '../kernel/snapshot.ts';
-import { defineTable } from '../kernel/table.ts';
-import { nearestTick } from '../kernel/time.ts';
-import { componentOf, type Definitions, hostOf, type Machine, type Process } from '../kernel/types.ts';
-import type { MachineConfig } from '../os/node/config.ts';
-import type { KubectlState } from '../programs/api-client/state.ts';
-import { startKubeadm, takeShortcuts } from '../setup/bootstrap.ts';
-import { LAPTOP, planMachines } from '../setup/machines.ts';
-import type { InputState, KernelAndInputs } from './state.ts';
-import { beginUsers } from './users/begin.ts';
-import { newUsersState } from './users/state.ts';
-
-// Older snapshots have such a table, which nothing reads.
-defineTable('containerd/cpu-debts');
+import { ForeignReader } from './foreign-reader.ts';
+import { upgradeDisks, upgradedBacklog } from './upgrade.ts';
 
 export function restartedState(definitions: Definitions, snapshot: Snapshot): KernelAndInputs {
   const reader = new ForeignReader(snapshot.shared);
@@ -33,7 +31,8 @@ export function restartedState(definitions: Definitions, snapshot: Snapshot): Ke
   // A stream that began anew would generate the same UIDs a second time.
   for (const [address, position] of snapshot.streams) kernel.streams.set(address, { position });
 
-  if (snapshot.backlog) kernel.backlog = new Backlog(kernel, reader.read(snapshot.backlog) as BacklogDump);
+  if (snapshot.backlog)
+    kernel.backlog = new Backlog(kernel, upgradedBacklog(reader.read(snapshot.backlog) as BacklogDump));
   if (snapshot.heartbeats) takeShortcuts(kernel);
 
   const machines = snapshot.machines.map((dump) => reader.read(dump) as Machine);
@@ -49,6 +48,7 @@ export function restartedState(definitions: Definitions, snapshot: Snapshot): Ke
   );
   for (const [address, disk] of disksOf(definitions, snapshot, states, reader))
     kernel.machine(hostOf(address)).disks[componentOf(address)] = disk;
+  for (const machine of kernel.machines.values()) upgradeDisks(machine);
 
   for (const address of snapshot.failing) kernel.failing.add(address);
   const { active = [] } = reader.lazily<{ active?: [string, Disturbance][] }>(snapshot.disturbances ?? {});
