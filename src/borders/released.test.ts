@@ -26,6 +26,7 @@ const ENTRY_POINTS: Readonly<Record<string, readonly string[]>> = {
   'released/figures/extras': ['figures/read.ts'],
   // The controls of a figure in a page that an earlier release has built.
   'released/figures/controls': ['ui/pages/figure/figure.ts'],
+  'released/drills/reports': ['own-app/report/baseline/gaps.ts'],
   'released/preferences': ['ui/session/preferences.ts'],
   'released/snapshots/restart': ['engine/index.ts'],
   // Runs, and the names that earlier engines have generated.

@@ -60,8 +60,10 @@ const RULES: Readonly<Record<string, Rule>> = {
       ? undefined
       : "the schemas know only the engine's tables, the model and words";
   },
-  released: (_file, { target }) =>
-    target === undefined || isAmong(target, 'released', 'lessons', 'engine', 'model')
+  released: (_file, { target, isType }) =>
+    target === undefined ||
+    isAmong(target, 'released', 'lessons', 'engine', 'model') ||
+    (isType && isIn(target, 'own-app/report'))
       ? undefined
       : 'the readers of old formats know no worker and no page',
   lessons: whyWrongInLessons,
@@ -95,7 +97,7 @@ function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
       ? undefined
       : 'the layers of own-app meet only in the model and in shared';
   if (layer !== 'report') return whyWrongAboveEngine(arrow, ['runs']);
-  return isAmong(target, 'model', 'words', 'languages/en', 'client/export/replay')
+  return isAmong(target, 'model', 'words', 'languages/en', 'client/export/replay', 'released/drills')
     ? undefined
     : 'a report knows only the model, words and a replay';
 }

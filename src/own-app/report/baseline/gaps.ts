@@ -4,6 +4,7 @@ import { callId } from '../../../model/apps/calls.ts';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { neverStarted, type Survey } from '../../../model/drill/survey.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { wasOpenUnasked } from '../../../released/drills/reports.ts';
 import type { Namer } from '../names.ts';
 import type { Setup } from '../outline.ts';
 import { type Question, questionsOf } from '../questions.ts';
@@ -70,17 +71,8 @@ export function gapsSince(before: SavedReport, report: DrillReport, say: Namer):
   ];
 }
 
-/** The first release asked no questions, but it has listed what was uncalled and what its import had assumed. */
-function wasOpen(before: SavedReport, id: Question['id'], subject: string): boolean {
-  const { questions, input = [], assumptions, volumes } = before;
-  // The releases that named no volumes did not ask this either, and an unchanged app has to pass against their reports.
-  if (id === 'literal' && volumes === undefined) return true;
-  if (questions) return questions.some((one) => one.id === id && one.about.includes(subject));
-  if (id === 'callers') return assumptions.uncalled?.includes(subject) === true;
-  const assumed = input.filter((note) => note.startsWith('Assumed:')).flatMap((note) => note.split(/[,.:]?(?:\s|$)/));
-  const name = subject.replace(/^\w+\//, '');
-  return assumed.some((word) => word === name || word.startsWith(`${name}:`));
-}
+const wasOpen = (before: SavedReport, id: Question['id'], subject: string): boolean =>
+  before.questions?.some((one) => one.id === id && one.about.includes(subject)) || wasOpenUnasked(before, id, subject);
 
 /** A caller whose port or address no file shows may still use the old one. */
 function addressesGoneSince(
