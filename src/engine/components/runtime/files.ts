@@ -1,3 +1,4 @@
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import type { ContainerStatus, Mount } from '../../os/cri/messages.ts';
@@ -95,23 +96,26 @@ function throughProcess(state: ContainerdState, container: Container, path: stri
   return other ? [other, rest] : undefined;
 }
 
+/** The paths that exist even if the image lacks them. */
+const madeByRuntime = onceForEach(({ mounts, workingDir }: Container['config']): readonly string[] => [
+  ...mounts.map((one) => resolved(one.containerPath)),
+  `${workingDir}/`,
+]);
+
 function placeOf(state: ContainerdState, container: Container, path: string, now: number): DiskLocation {
   const other = throughProcess(state, container, path);
   if (other) return placeOf(state, ...other, now);
-  if (`${path}/`.startsWith(`${NETFILTER}/`)) return part('procfs').placeOfSetting(state, container, path, now);
+  if (path.startsWith('/proc/') && `${path}/`.startsWith(`${NETFILTER}/`))
+    return part('procfs').placeOfSetting(state, container, path, now);
   const found = mountAt(container, path);
   const place = found
     ? placeInVolume(state, container, found.mount, found.rest, now)
     : placeInImage(state, container, path, now);
-  const { mounts, workingDir } = container.config;
   const given = (): Content | undefined => {
     const isCgroup = found?.mount.hostPath.match(/^\/(sys|$)/);
     const own = (isCgroup && part('procfs').nodeFile(state, place.key, now)) || place.given();
     if (typeof own === 'string') return own;
-    const made = namesBelow(path.replace(/\/?$/, '/'), [
-      ...mounts.map((one) => resolved(one.containerPath)),
-      `${workingDir}/`,
-    ]);
+    const made = namesBelow(path.endsWith('/') ? path : `${path}/`, madeByRuntime(container.config));
     return made.length > 0 ? [...(own ?? []), ...made.filter(Boolean)] : own;
   };
   return extended(place, { given });
@@ -122,17 +126,17 @@ function placeInImage(state: ContainerdState, container: Container, path: string
   const image = imageFor(container.config);
   const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;
   // An image of nginx that does not run as root gives its user these directories.
-  const isHandedOver = Boolean(image.user) && /^\/(etc|var\/cache)\/nginx\b/.test(path);
+  const isHandedOver = (): boolean => Boolean(image.user) && /^\/(etc|var\/cache)\/nginx\b/.test(path);
   // Nobody knows the owners in an image that is not described, so nothing is refused there.
-  const isUsers = isDevice || isHandedOver || image.system === undefined || WRITABLE.test(path);
+  const isUsers = (): boolean => isDevice || isHandedOver() || image.system === undefined || WRITABLE.test(path);
   const isProgram = (): boolean => image.known && /^[/a-z]*bin\//.test(path) && canHave(image, path);
   return {
-    key: layerOf(container.id) + path.replace(/^\/$/, ''),
+    key: layerOf(container.id) + (path === '/' ? '' : path),
     given: () =>
       systemFile(state, container, path, now) ?? imageTree(image).get(path) ?? (isProgram() ? '' : undefined),
     usual: () => ({
       at: container.createdAt,
-      ...(isUsers && { uid: security?.uid ?? 0 }),
+      ...(isUsers() && { uid: security?.uid ?? 0 }),
       ...(isProgram() && { mode: 0o755 }),
     }),
     isReadOnly: !isDevice && security?.isReadOnly === true && !`${path}/`.startsWith(`${image.volume}/`),

@@ -25,6 +25,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   // Runs that earlier versions saved do not say how many moves were made.
   const moves = useLesson((state) => state.moves) ?? (since === undefined ? 0 : movesOf(session.mirror.record, since));
   const now = useNow(500);
+  const visits = useLesson((state) => state.visits);
   const [measured, setMeasured] = useState(0);
   // A condition is met all at once, and requests second by second.
   const segments = goal.until === undefined ? (goal.seconds ?? GOAL_SECONDS) : 1;
@@ -42,11 +43,12 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   }, [session, since]);
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
-    const asked = lessonStore(session).getState();
+    const { index } = lessonStore(session).getState();
     call(session, 'lessons', 'streak', { stopData: stopDataNow(session), since }).then(
       ({ seconds, lacksRest, reason, isMet, failure }) => {
-        const { visits, index } = lessonStore(session).getState();
-        if (visits !== asked.visits || index !== asked.index) return;
+        const latest = lessonStore(session).getState();
+        // New visits ask again by themselves, even while the clock is paused.
+        if (latest.visits !== visits || latest.index !== index) return;
         setMeasured(seconds);
         setLacksRest(lacksRest);
         setReason(reason);
@@ -58,7 +60,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       },
       (error) => report(session, error),
     );
-  }, [session, now, since, isMet]);
+  }, [session, now, since, isMet, visits]);
   return (
     <div className={styles.goal}>
       <span>
