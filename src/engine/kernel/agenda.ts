@@ -1,7 +1,6 @@
 import { DueQueue } from './heap.ts';
 import { WAITS_ASIDE_MS } from './limits.ts';
-import type { Address, Message } from './types.ts';
-import { hasType, type MessageOf } from './types.ts';
+import { type Address, hasType, type Message, type MessageOf } from './types.ts';
 
 /** What is still to happen: messages on their way and timers that are set, by when they are due. */
 export class Agenda {

@@ -5,8 +5,7 @@ import { Heartbeats, type HeartbeatsDump } from './heartbeats.ts';
 import { Kernel } from './kernel.ts';
 import { classNamed, classOf } from './snapshot-class.ts';
 import { Table, tableOfKind } from './table.ts';
-import type { MessageOf } from './types.ts';
-import { assert, type Definitions, type Machine, type Message, type Process } from './types.ts';
+import { assert, type Definitions, type Machine, type Message, type MessageOf, type Process } from './types.ts';
 
 /** A whole cluster as plain JSON: survives `JSON.parse(JSON.stringify(...))` and `structuredClone`. */
 export interface Snapshot {

@@ -3,8 +3,7 @@
 import type { Container } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { podTemplateOf } from '../objects/references.ts';
-import type { AppRole, Software } from './known-images.ts';
-import { softwareOfImage } from './known-images.ts';
+import { type AppRole, type Software, softwareOfImage } from './known-images.ts';
 
 /** Envoy's usual port. Above it, servers mostly speak a protocol of their own. */
 export const HIGHEST_WEB_PORT = 10_000;

@@ -1,7 +1,6 @@
 /** Which size of node has room for some pods. The import and the drill both ask here. */
 
-import type { Requests } from '../api/quantity.ts';
-import { bytes, cpuMillis } from '../api/quantity.ts';
+import { bytes, cpuMillis, type Requests } from '../api/quantity.ts';
 
 export interface NodeSize {
   readonly cpus: number;

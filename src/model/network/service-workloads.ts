@@ -1,6 +1,5 @@
 import type { DaemonSet, Deployment, Job, Pod, Service } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
-import { controllerOf } from '../api/object.ts';
+import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { endOf } from '../api/workload-status.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';

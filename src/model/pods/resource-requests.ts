@@ -1,6 +1,5 @@
 import type { Container, Pod } from '../api/generated/types.ts';
-import type { Requests } from '../api/quantity.ts';
-import { bytes, cpuMillis as millicores } from '../api/quantity.ts';
+import { bytes, cpuMillis as millicores, type Requests } from '../api/quantity.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Limits add up in the same way as requests. */

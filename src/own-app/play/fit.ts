@@ -2,8 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
-import type { Requests } from '../../model/api/quantity.ts';
-import { cpuMillis } from '../../model/api/quantity.ts';
+import { cpuMillis, type Requests } from '../../model/api/quantity.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type Fit, SMALL_NODES } from '../../model/drill/survey.ts';
 import {

@@ -3,8 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, HorizontalPodAutoscaler, StatefulSet } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { DeclaredRole } from '../../model/apps/app-roles.ts';
-import { declaredRoleOf, ROLE } from '../../model/apps/app-roles.ts';
+import { type DeclaredRole, declaredRoleOf, ROLE } from '../../model/apps/app-roles.ts';
 import { dataServerAt, softwareOfImage } from '../../model/apps/known-images.ts';
 import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

@@ -2,8 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
-import type { Requests } from '../../model/api/quantity.ts';
-import { bytes, cpuMillis } from '../../model/api/quantity.ts';
+import { bytes, cpuMillis, type Requests } from '../../model/api/quantity.ts';
 import { type Fields, fieldsAt, nestedFieldsOf } from '../../model/api/unvalidated.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { isOperated } from '../../model/apps/operated.ts';

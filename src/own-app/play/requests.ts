@@ -4,8 +4,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { AppCall, AppMap } from '../../model/apps/app-map.ts';
-import { ENTRANCE } from '../../model/apps/app-map.ts';
+import { type AppCall, type AppMap, ENTRANCE } from '../../model/apps/app-map.ts';
 import { declaredRoleOf, roleOf } from '../../model/apps/app-roles.ts';
 import { blockTo } from '../../model/apps/blocked-calls.ts';
 import {

@@ -2,8 +2,7 @@
 
 import type { Cause, Downtime, DrillRow } from '../../model/drill/rows.ts';
 import { LONGEST_SECONDS, losesQuorum, outageOf } from '../../model/drill/rows.ts';
-import type { Survey } from '../../model/drill/survey.ts';
-import { isWhole } from '../../model/drill/survey.ts';
+import { isWhole, type Survey } from '../../model/drill/survey.ts';
 import { reasonsOf } from './causes.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';

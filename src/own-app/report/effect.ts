@@ -2,12 +2,10 @@
 
 import type { Change } from '../../model/drill/changes.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { DrillRow } from '../../model/drill/rows.ts';
-import { costliestFirst, lostIn } from '../../model/drill/rows.ts';
+import { costliestFirst, type DrillRow, lostIn } from '../../model/drill/rows.ts';
 import type { FailureKind } from '../../model/drill/survey.ts';
 import { allOf } from '../../words/lists.ts';
-import type { Trial } from './gain.ts';
-import { gainOf, unfinishedIn } from './gain.ts';
+import { gainOf, type Trial, unfinishedIn } from './gain.ts';
 import { kindsIn, type Namer } from './names.ts';
 import type { Weakness } from './sightings.ts';
 import { keysOf, lengthOf, TEXT, timeOf, when } from './words.ts';

@@ -1,20 +1,17 @@
 /** What to fix, in order of harm to users. A finding is one weakness of the manifests, however many runs have shown it. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { Downtime, DrillRow } from '../../model/drill/rows.ts';
-import { LEAD_SECONDS } from '../../model/drill/rows.ts';
+import { type Downtime, type DrillRow, LEAD_SECONDS } from '../../model/drill/rows.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { allOf } from '../../words/lists.ts';
 import { adviceOf, valuesOf } from './advice.ts';
 import { reasonsOf } from './causes.ts';
 import { admissionWithout, lossOf, minoritiesOf, outagesOf, unfinishedOf } from './costs.ts';
-import type { Effect } from './effect.ts';
-import { effectOf } from './effect.ts';
+import { type Effect, effectOf } from './effect.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import { blockedLeadOf } from './network.ts';
-import type { Sighting, Weakness } from './sightings.ts';
-import { sightingsIn } from './sightings.ts';
+import { type Sighting, sightingsIn, type Weakness } from './sightings.ts';
 import { fragileIn, sharingOf } from './storage.ts';
 import { code, keysOf, quoted, TEXT } from './words.ts';
 

@@ -1,8 +1,7 @@
 /** A drill's report as text and as Markdown. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { Block, ReportOptions } from './outline.ts';
-import { outlineOf } from './outline.ts';
+import { type Block, outlineOf, type ReportOptions } from './outline.ts';
 import { commandsOf, patchOf } from './patch.ts';
 import { MARKS, plain, TEXT } from './words.ts';
 

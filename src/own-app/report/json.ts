@@ -1,16 +1,14 @@
 /** A drill's report for programs. Fields may be added, and none may change its meaning. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { DrillRow } from '../../model/drill/rows.ts';
-import { outageOf } from '../../model/drill/rows.ts';
+import { type DrillRow, outageOf } from '../../model/drill/rows.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { assumptionsOf } from './assumptions.ts';
 import type { SavedFailure, SavedReport } from './baseline/saved-report.ts';
 import { capacityOf } from './capacity.ts';
 import { obstaclesIn } from './causes.ts';
 import { lossOf, wordsOfRow } from './costs.ts';
-import type { Finding } from './findings.ts';
-import { findingsOf } from './findings.ts';
+import { type Finding, findingsOf } from './findings.ts';
 import { Namer } from './names.ts';
 import { networkOf } from './network.ts';
 import type { ReportOptions } from './outline.ts';

@@ -2,8 +2,7 @@
 
 import type { Change } from '../../model/drill/changes.ts';
 import type { DrillRow } from '../../model/drill/rows.ts';
-import type { DrillCall, DrillFailure, Survey } from '../../model/drill/survey.ts';
-import { FAILURE_KINDS } from '../../model/drill/survey.ts';
+import { type DrillCall, type DrillFailure, FAILURE_KINDS, type Survey } from '../../model/drill/survey.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';

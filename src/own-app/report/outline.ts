@@ -6,18 +6,15 @@ import type { FailureKind, Survey } from '../../model/drill/survey.ts';
 import { assumptionsOf, usersOf } from './assumptions.ts';
 import { flagsFor, largerSize, sizeOf } from './capacity.ts';
 import { wordsOfRow } from './costs.ts';
-import type { Finding } from './findings.ts';
-import { findingsOf } from './findings.ts';
+import { type Finding, findingsOf } from './findings.ts';
 import { Namer } from './names.ts';
 import { networkOf } from './network.ts';
 import { permissionsOf } from './permissions.ts';
 import { questionsOf } from './questions.ts';
 import { distinct } from './run.ts';
-import type { Verdict } from './verdict.ts';
-import { headlineOf, verdictOf } from './verdict.ts';
+import { headlineOf, type Verdict, verdictOf } from './verdict.ts';
 import { warningsOf } from './warnings.ts';
-import type { Answer } from './words.ts';
-import { code, quoted, TEXT, when } from './words.ts';
+import { type Answer, code, quoted, TEXT, when } from './words.ts';
 
 export interface ReportOptions {
   /** How the app was brought into the cluster. */

@@ -3,8 +3,7 @@
 import { isFragile } from '../../model/apps/workload-data.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import type { Cause, DrillRow } from '../../model/drill/rows.ts';
-import type { Survey } from '../../model/drill/survey.ts';
-import { crowdedOut } from '../../model/drill/survey.ts';
+import { crowdedOut, type Survey } from '../../model/drill/survey.ts';
 import { budgetCaseOf, obstacleTo } from '../shared/second-replica.ts';
 import { isDrop } from './costs.ts';
 import { mainBlocksOf } from './network.ts';

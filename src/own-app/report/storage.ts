@@ -5,8 +5,7 @@ import { isFragile } from '../../model/apps/workload-data.ts';
 import type { SharedVolume, Survey } from '../../model/drill/survey.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
-import type { Answer } from './words.ts';
-import { answerFrom, code, keysOf, listOf, TEXT, when } from './words.ts';
+import { type Answer, answerFrom, code, keysOf, listOf, TEXT, when } from './words.ts';
 
 const WORDS = TEXT.verdict.data;
 

@@ -1,12 +1,10 @@
 /** Holds a report to the thresholds and the baseline of a pull-request check. Only the command does that, so these sentences are English. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { DrillRow } from '../../model/drill/rows.ts';
-import { outageOf } from '../../model/drill/rows.ts';
+import { type DrillRow, outageOf } from '../../model/drill/rows.ts';
 import { Namer } from './names.ts';
 import type { Check, Comparison } from './outline.ts';
-import type { Measure } from './questions.ts';
-import { ofOperators, questionsOf, unselectedIn } from './questions.ts';
+import { type Measure, ofOperators, questionsOf, unselectedIn } from './questions.ts';
 import { warningsOf } from './warnings.ts';
 import { plain, TEXT, when } from './words.ts';
 

@@ -2,8 +2,7 @@
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { isHarmful, losesQuorum } from '../../model/drill/rows.ts';
-import type { FailureKind } from '../../model/drill/survey.ts';
-import { crowdedOut, FAILURE_KINDS, neverStarted } from '../../model/drill/survey.ts';
+import { crowdedOut, FAILURE_KINDS, type FailureKind, neverStarted } from '../../model/drill/survey.ts';
 import { capacityOf, sizeOf } from './capacity.ts';
 import { reasonsOf } from './causes.ts';
 import { costsOf, quietCostOf } from './costs.ts';
@@ -14,8 +13,7 @@ import { questionsOf } from './questions.ts';
 import { apiUsersOf } from './section.ts';
 import { dataOf } from './storage.ts';
 import { warningsOf } from './warnings.ts';
-import type { Answer } from './words.ts';
-import { answerFrom, TEXT, when } from './words.ts';
+import { type Answer, answerFrom, TEXT, when } from './words.ts';
 
 export type Topic = keyof typeof TEXT.verdict.topics;
 

@@ -1,8 +1,7 @@
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
-import type { Printed } from '../../server/commands/test-command.ts';
-import { folderWith, printedBy } from '../../server/commands/test-command.ts';
+import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
 import { app, GRACEFUL, redis } from './test-apps.ts';
 
 function checked(text: string, flags: Partial<DrillArguments>, other = ''): Promise<Printed> {

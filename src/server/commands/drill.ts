@@ -19,8 +19,7 @@ import { DrillRefusal, refuseTooManyPods } from '../../own-app/report/limits.ts'
 import { Namer } from '../../own-app/report/names.ts';
 import type { ReportOptions, Setup } from '../../own-app/report/outline.ts';
 import { type DrillOrder, drill } from '../../own-app/report/run.ts';
-import type { Thresholds } from '../../own-app/report/thresholds.ts';
-import { checkOf } from '../../own-app/report/thresholds.ts';
+import { checkOf, type Thresholds } from '../../own-app/report/thresholds.ts';
 import { plain } from '../../own-app/report/words.ts';
 import { answeredSettings } from '../../own-app/shared/answered-settings.ts';
 import { assumedBy, staleAnswers, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';

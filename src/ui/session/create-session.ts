@@ -10,8 +10,7 @@ import { receive } from './receive.ts';
 import type { Session } from './session.ts';
 import { followStories } from './story.ts';
 import { NO_STORY } from './story-state.ts';
-import type { Direction, Hop } from './view-state.ts';
-import { INITIAL_VIEW } from './view-state.ts';
+import { type Direction, type Hop, INITIAL_VIEW } from './view-state.ts';
 
 /** Makes the stores for one cluster, and keeps them up to date with what the source reports. */
 export function createSession(source: ClusterSource): Session {

@@ -1,7 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import { defineTable } from '../../kernel/table.ts';
-import type { Body } from '../../kernel/types.ts';
-import { type Address, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import { CLOUD, type CloudOperation } from './cloud-api.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { handleInformerMessage, loseWatches, newInformer } from './informer.ts';

@@ -1,8 +1,7 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { forbidden } from '../../api/status.ts';
-import type { Handling } from './server.ts';
-import { spokenName } from './server.ts';
+import { type Handling, spokenName } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
 /** What controllers create is refused first, so that the user can still create something in a full cluster. */

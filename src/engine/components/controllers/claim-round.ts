@@ -1,7 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
-import type { Answer } from '../../api/client/messages.ts';
-import { isSuccess } from '../../api/client/messages.ts';
+import { type Answer, isSuccess } from '../../api/client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
 import { type Claims, claimCall, type OwnerObject, pendingClaims } from './claims.ts';
 import { DONE, type Outcome, type Progress } from './controller.ts';

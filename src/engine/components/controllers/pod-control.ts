@@ -1,8 +1,7 @@
 import type { Pod, PodCondition, PodTemplateSpec } from '../../../model/api/generated/types.ts';
 import { controllerReference, type KubernetesObject } from '../../../model/api/object.ts';
 import { hasEnded } from '../../../model/pods/pod-status.ts';
-import type { Answer, Call } from '../../api/client/messages.ts';
-import { isSuccess } from '../../api/client/messages.ts';
+import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
 import { timeOf, toRFC3339 } from '../../api/time.ts';
 import type { ControllerContext } from './controller.ts';
 

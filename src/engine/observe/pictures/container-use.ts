@@ -1,5 +1,4 @@
-import type { Requests } from '../../../model/api/quantity.ts';
-import { bytes } from '../../../model/api/quantity.ts';
+import { bytes, type Requests } from '../../../model/api/quantity.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { ContainerLoad, NodeUse, UseStep } from '../../../model/pictures/resources.ts';
 import { DEFAULT_SETTINGS } from '../../components/kubelet/settings.ts';

@@ -7,8 +7,7 @@ import { applyStrategicMergePatch } from '../../api/patch/strategic-merge-patch.
 import { deepEqual } from '../../api/share.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { absolute } from '../laptop/paths.ts';
-import type { Run } from '../laptop/program.ts';
-import { readFile } from '../laptop/program.ts';
+import { type Run, readFile } from '../laptop/program.ts';
 import { refusalOf, visitAll, wrong } from './failure.ts';
 import { objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';

@@ -2,8 +2,7 @@
 import type { CustomResourceDefinition } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { objectsOf } from '../../../model/state/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import type { Roles } from '../../kit/focus.ts';
 

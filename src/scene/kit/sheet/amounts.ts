@@ -1,7 +1,6 @@
 /** CPU in millicores and memory in bytes: as words, as quantities, and as the stops of a knob. */
 
-import type { Requests } from '../../../model/api/quantity.ts';
-import { bytes, cpuMillis, quantityOf } from '../../../model/api/quantity.ts';
+import { bytes, cpuMillis, quantityOf, type Requests } from '../../../model/api/quantity.ts';
 import { TEXT } from './text.ts';
 
 export type Resource = 'cpu' | 'memory';

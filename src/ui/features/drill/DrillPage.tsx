@@ -29,8 +29,7 @@ import { Questions } from './Questions.tsx';
 import { Roles, RolesToKeep } from './Roles.tsx';
 import { Rows } from './Rows.tsx';
 import { Settings } from './Settings.tsx';
-import type { Order } from './store.ts';
-import { cancelDrill, type DrillState, drillStore, openDrill, restore, runDrill } from './store.ts';
+import { cancelDrill, type DrillState, drillStore, type Order, openDrill, restore, runDrill } from './store.ts';
 import { PAGE } from './text.ts';
 
 export default function DrillPage(): ReactNode {

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
-import type { DrillRow } from '../../../model/drill/rows.ts';
-import { isQuiet } from '../../../model/drill/rows.ts';
+import { type DrillRow, isQuiet } from '../../../model/drill/rows.ts';
 import { wordsOfRow } from '../../../own-app/report/costs.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { TEXT } from '../../../own-app/report/words.ts';

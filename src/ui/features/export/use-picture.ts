@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'react';
 import { isIdea, viewFor } from '../../../model/view-addresses.ts';
 import { askedScene } from '../../../scene/kit/answered.ts';
-import type { Caption } from '../../../scene/kit/caption.ts';
-import { captionOfScene } from '../../../scene/kit/caption.ts';
+import { type Caption, captionOfScene } from '../../../scene/kit/caption.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { loadView } from '../../../scene/views.ts';

@@ -1,6 +1,5 @@
 import type { Container, ContainerState, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
-import type { PodLook } from '../../../model/pods/pod-status.ts';
-import { podState } from '../../../model/pods/pod-status.ts';
+import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';

@@ -1,6 +1,5 @@
 import type { OwnerReference } from '../../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { groupOf } from '../../../../model/api/object.ts';
+import { groupOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { kindOf } from '../../../api/kinds/index.ts';
 import { collectionPath, qualifiedResource, type Resource } from '../../../api/resources.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Job } from '../../../../model/api/generated/types.ts';
 import { endOf } from '../../../api/jobs.ts';
-import type { SimulatedCluster } from '../../../index.ts';
-import { createCluster } from '../../../index.ts';
+import { createCluster, type SimulatedCluster } from '../../../index.ts';
 import { clusterWith, cronJob, job, namesOf, podsIn, told } from '../../../testing/workloads.ts';
 
 const jobIn = (cluster: SimulatedCluster): Job => cluster.get('Job', 'default', 'j') as Job;

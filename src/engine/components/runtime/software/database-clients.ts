@@ -7,8 +7,7 @@ import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io, Network, Run } from '../../../os/shell/world.ts';
 import { option, portOf } from './behaviour.ts';
 import type { Client } from './clients.ts';
-import type { Command, Result } from './database-command.ts';
-import { COMMAND } from './database-command.ts';
+import { COMMAND, type Command, type Result } from './database-command.ts';
 
 /** `runClient` has read the host and the port already. */
 const REDIS_CLI: Usage = {

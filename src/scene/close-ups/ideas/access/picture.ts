@@ -1,6 +1,5 @@
 /** Who may do what: one request as the API server checks it, or a table in which whatever is not ticked is forbidden. */
-import type { Identity, Permits, Resource, Verb } from '../../../../model/pictures/access.ts';
-import { VERBS } from '../../../../model/pictures/access.ts';
+import { type Identity, type Permits, type Resource, VERBS, type Verb } from '../../../../model/pictures/access.ts';
 import { SOFT } from '../../../kit/colours.ts';
 import { shorten, textWidth } from '../../../kit/drawing/measure.ts';
 import { bottom, centre, point, type Rect, right } from '../../../kit/geometry.ts';

@@ -10,8 +10,7 @@ import { card } from '../../../kit/sheet/opened-pod.ts';
 import { badge, cross, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
-import type { Member } from './containers.ts';
-import { wordsFor } from './containers.ts';
+import { type Member, wordsFor } from './containers.ts';
 import { memoryOf, wasCrashed } from './events.ts';
 import { TEXT } from './text.ts';
 

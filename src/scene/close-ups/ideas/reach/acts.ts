@@ -7,8 +7,7 @@ import { patch } from '../../../kit/sheet/acts.ts';
 import { apply } from '../../../kit/sheet/examples.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { ownObjects } from '../../../kit/sheet/subjects.ts';
-import type { Party } from './parties.ts';
-import { wallOf } from './parties.ts';
+import { type Party, wallOf } from './parties.ts';
 
 export const TRIAL = 'trial';
 

@@ -6,8 +6,7 @@ import { Tabs } from '../../../kit/Tabs.tsx';
 import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { usePreferences, useView } from '../../../session/selectors.ts';
-import type { DockTab } from '../../../session/view.ts';
-import { closePanel, showTab } from '../../../session/view.ts';
+import { closePanel, type DockTab, showTab } from '../../../session/view.ts';
 import styles from './Dock.module.css';
 import { TEXT } from './text.ts';
 

@@ -1,5 +1,4 @@
-import type { Launch } from '../behaviour.ts';
-import { option } from '../behaviour.ts';
+import { type Launch, option } from '../behaviour.ts';
 import { filesOfCatalog, newCatalog } from '../sql-catalog.ts';
 import { fail, isReadOnly, runInitScripts, StartFailure, type Startup, secret, serverUser } from './entrypoint.ts';
 
