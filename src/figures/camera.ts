@@ -52,12 +52,17 @@ export async function loadFigureViews(addresses?: readonly string[]): Promise<vo
   ]);
 }
 
-export interface Exposure {
+export interface Framing {
   readonly layout: FigureLayout;
+  /** The parts of a picture's sheet that are shown. */
   readonly bands?: readonly Span[];
   /** Without a plan and without measuring, the first frame decides how high the map is. */
   readonly plan?: Plan;
+  /** It finds out how much of its sheet the picture needs, in both layouts. */
   readonly isMeasuring?: boolean;
+}
+
+interface Exposure extends Framing {
   /** The names of what is highlighted. */
   readonly look: readonly string[];
   readonly moment?: StoryMoment;
@@ -251,17 +256,14 @@ export class Camera {
       own || (cluster.usersCounts().length === 0 && !parts.includes('counter'))
         ? undefined
         : this.#counter(counterOf('lost requests', namespace));
+    const showsLosses = lost && (isTimed || lost.isBad || parts.includes('counter')) && !this.#hides('lost requests');
     return {
       parts,
       namespace,
       pod: this.#pod,
       received,
       isTimed,
-      counter:
-        own ??
-        (lost && (isTimed || lost.isBad || parts.includes('counter')) && !this.#hides('lost requests')
-          ? lost
-          : undefined),
+      counter: own ?? (showsLosses ? lost : undefined),
       notes: this.#figure.notes ?? {},
       fieldsOf: (object) => chosenFields(this.#figure, object, (part, path) => this.edited.add(`${part} ${path}`)),
       elapsedMs: cluster.now - this.#watch.since,

@@ -2,11 +2,11 @@
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Pod } from '../model/api/generated/types.ts';
-import { plainConditions } from '../model/figures/actions.ts';
 import { isPlayable } from '../model/figures/controls.ts';
 import { type Figure, type FigureCaption, type FigureMistake, plainText } from '../model/figures/figure.ts';
 import { type FigureLayout, NARRATED_LETTERS } from '../model/figures/size.ts';
 import { podState } from '../model/pods/pod-status.ts';
+import { leavesOf } from '../model/steps/conditions.ts';
 import { SetbackError } from '../model/steps/setback.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import { lineIn } from '../runs/schema/read.ts';
@@ -14,7 +14,7 @@ import type { Span, Spans } from '../scene/figure/film.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { joined } from '../scene/figure/picture.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { startsOf, tryControls } from './controls/trials.ts';
+import { type Found, startsOf, tryControls } from './controls/trials.ts';
 import { defaultsOf } from './defaults.ts';
 import { type Fit, type Recorded, record, usualMoves } from './record.ts';
 import { namesIn } from './recorder.ts';
@@ -27,10 +27,6 @@ export interface Checked {
   readonly fit?: Fit;
 }
 
-type Found = readonly [path: string, what: string, level?: FigureMistake['level']];
-
-export const mistakesOf = (figure: Figure): readonly FigureMistake[] => checkFigure(figure).mistakes;
-
 export function checkFigure(figure: Figure): Checked {
   const { text } = figure;
   const moves = usualMoves(figure);
@@ -39,10 +35,8 @@ export function checkFigure(figure: Figure): Checked {
   const add = (run: Recorded, withValue = (what: string): string => what): void => {
     runs.push(run);
     for (const { level, what, mentions } of run.traffic) {
-      const line =
-        level === 'note' || !text.includes(mentions)
-          ? lineOfUsers(figure, level === 'warning')
-          : lineWith(text, mentions);
+      const isQuoted = level !== 'note' && text.includes(mentions);
+      const line = isQuoted ? lineWith(text, mentions) : lineOfUsers(figure, level === 'warning');
       const finding = { line, level, what: level === 'note' ? withValue(what) : what };
       if (!ofTraffic.some((one) => one.what === finding.what)) ofTraffic.push(finding);
     }
@@ -131,12 +125,8 @@ function* ofPicture(figure: Figure, runs: readonly Recorded[]): Generator<Found>
   if (defaultsOf(figure).followsOneFlow && (figure.users?.length ?? 0) > 1)
     yield [keyOfUsers(figure), TEXT.oneFlowDrawn, 'warning'];
   const looks = runs.map(({ film }) => [...new Set(film.frames.map(({ scene }) => JSON.stringify(scene.boxes)))]);
-  if (
-    figure.run?.length &&
-    looks.every(({ length }) => length === 1) &&
-    runs.every(({ film }) => film.requests.length === 0)
-  )
-    yield ['run', TEXT.unmoved, 'warning'];
+  const isStill = looks.every(({ length }) => length === 1) && runs.every(({ film }) => film.requests.length === 0);
+  if (figure.run?.length && isStill) yield ['run', TEXT.unmoved, 'warning'];
   if (!isPlayable(figure) && looks.length > 1 && looks.every((one) => one.join() === looks[0]?.join()))
     yield [figure.switches.length > 0 ? 'switch' : 'slider', TEXT.noDifference, 'warning'];
 }
@@ -176,9 +166,10 @@ const MOST_CUTS = 3;
 
 function* ofCuts({ view, words = {} }: Figure, runs: readonly Recorded[]): Generator<Found> {
   const cuts = new Map(runs.flatMap(({ recorder }) => [...recorder.legibility.cut]));
+  const key = view ? 'view' : 'show';
   for (const [whole, { shown, layout }] of [...cuts].slice(0, MOST_CUTS)) {
     const isOwn = Object.values(words).some((own) => own !== '' && whole.includes(own));
-    yield [isOwn ? 'words' : view ? 'view' : 'show', TEXT.cut(whole, shown, layout), 'warning'];
+    yield [isOwn ? 'words' : key, TEXT.cut(whole, shown, layout), 'warning'];
   }
 }
 
@@ -209,7 +200,7 @@ function* ofCaptions(figure: Figure, runs: readonly Recorded[]): Generator<Found
     const { path, when, say } = caption;
     const isIn = (set: 'shown' | 'alwaysTrue', { recorder }: Recorded): boolean =>
       [...recorder.captions[set]].some((one) => one.path === path);
-    const isLoss = typeof when !== 'string' && plainConditions(when).some(({ requests }) => requests === 'unanswered');
+    const isLoss = typeof when !== 'string' && leavesOf(when).some(({ requests }) => requests === 'unanswered');
     const whyNoLoss = cluster.users().length > 0 ? TEXT.nothingLost : TEXT.noTraffic;
     const why = isLoss ? whyNoLoss : stateOf(figure, cluster);
     const showing = runs.find((run) => isIn('shown', run));
@@ -231,11 +222,8 @@ function* ofEndings({ namespace }: Figure, runs: readonly Recorded[]): Generator
         pod.status?.containerStatuses?.map(({ state }) => state?.waiting?.message).find(Boolean);
       if (ending === undefined || why === undefined || told.has(ending.path)) continue;
       told.add(ending.path);
-      yield [
-        ending.path,
-        TEXT.stuck(pod.metadata.name, podState(pod).text, why.replace(/ (no new claims|preemption:).*/s, '')),
-        'note',
-      ];
+      const reason = why.replace(/ (no new claims|preemption:).*/s, '');
+      yield [ending.path, TEXT.stuck(pod.metadata.name, podState(pod).text, reason), 'note'];
     }
   }
 }

@@ -96,12 +96,12 @@ const toFrontDoor: Flows = (cluster, services) => {
     return selector !== undefined && clusterIP !== 'None' && port?.protocol === 'TCP' && !holdsData;
   };
   const { calls } = knownOf(cluster, pods);
-  const rank = (service: Service): number =>
-    service.spec.type !== 'ClusterIP' ? 0 : calls.some((call) => call.service === keyIn(service)) ? 2 : 1;
-  return steady(4)(
-    cluster,
-    services.filter(isForWeb).sort((one, other) => rank(one) - rank(other)),
-  );
+  const rank = (service: Service): number => {
+    if (service.spec.type !== 'ClusterIP') return 0;
+    return calls.some((call) => call.service === keyIn(service)) ? 2 : 1;
+  };
+  const doors = services.filter(isForWeb).sort((one, other) => rank(one) - rank(other));
+  return steady(4)(cluster, doors);
 };
 
 const RESTART = 'kubectl rollout restart deployment,statefulset,daemonset';
@@ -149,13 +149,8 @@ export function defaultsOf(figure: Figure): Defaults {
 export function withUsualRun(figure: Figure): Figure {
   const { run } = defaultsOf(figure);
   const { manifest, prepare, namespace, buttons, task, until, users } = figure;
-  if (
-    run === undefined ||
-    (figure.run ?? buttons[0] ?? task ?? until) ||
-    isPlayable(figure) ||
-    manifest.length + prepare.length === 0
-  )
-    return figure;
+  const hasAction = Boolean(figure.run ?? buttons[0] ?? task ?? until) || isPlayable(figure);
+  if (run === undefined || hasAction || manifest.length + prepare.length === 0) return figure;
   if (run !== 'manifest')
     return { ...figure, run: [namespace === 'default' || run.includes('$node') ? run : `${run} -n ${namespace}`] };
   const isNeededFirst = prepare.length > 0 || users?.length || figure.switches.some((one) => one.start && one.prepare);

@@ -4,7 +4,7 @@ import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { playedSteps, sendsUsers } from '../model/figures/actions.ts';
 import { loneButtonOf, settingsOf } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { type Finding, type Step, variablesIn } from '../model/steps/steps.ts';
+import { type Finding, isWait, type Step, variablesIn } from '../model/steps/steps.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
 import { firstActions } from './controls/values.ts';
@@ -58,22 +58,19 @@ export function namesFor(figure: Figure, ...parts: unknown[]): Stop['let'] {
 }
 
 function prepared(figure: Figure, name: string, steps: readonly Step[] = []): Stop[] {
+  if (steps.length === 0) return [];
   const prepare = withFlows(figure, steps);
-  return steps.length === 0
-    ? []
-    : [
-        { name, let: namesFor(figure, prepare) },
-        { name, prepare },
-      ];
+  return [
+    { name, let: namesFor(figure, prepare) },
+    { name, prepare },
+  ];
 }
 
 /** The stops that start these users. */
-export const stopsForUsers = (figure: Figure, users: Figure['users'] = []): Stop[] =>
-  prepared(
-    { ...figure, users },
-    'users',
-    users.map((one) => ({ users: one as UsersSpec })),
-  );
+export function stopsForUsers(figure: Figure, users: Figure['users'] = []): Stop[] {
+  const steps = users.map((one) => ({ users: one as UsersSpec }));
+  return prepared({ ...figure, users }, 'users', steps);
+}
 
 /**
  * The name of each stop is the key of the figure that it comes from. All but `run` come before the first frame, and
@@ -113,5 +110,5 @@ export const isBeforeFirstFrame = ({ name }: Stop): boolean => !name.startsWith(
 export const stopsOf = (steps: readonly Step[], path: string): Stop[] =>
   steps.map((step, i) => ({
     name: `${path}[${i}]`,
-    ...(typeof step === 'object' && 'wait' in step ? { until: step.wait } : { do: [step] }),
+    ...(isWait(step) ? { until: step.wait } : { do: [step] }),
   }));

@@ -45,10 +45,8 @@ export function notesOnColumns(traffic: Traffic, pooling: Pooling | undefined): 
     : workers.map((node) => ({ id: `node/${node}`, nodes: [node] }));
   const podsOn = (nodes: readonly string[]): string[] =>
     state.keysOfKind('Pod').filter((key) => nodes.includes(state.object<Pod>(key)?.spec.nodeName ?? ''));
-  const shares = shareNotes(
-    traffic,
-    columns.map(({ nodes }) => ({ pods: podsOn(nodes) })),
-  );
+  const receivers = columns.map(({ nodes }) => ({ pods: podsOn(nodes) }));
+  const shares = shareNotes(traffic, receivers);
   const notes = new Map<string, Note>();
   for (const [i, { id }] of columns.entries()) {
     const [words, short] = shares[i] ?? [];

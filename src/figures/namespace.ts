@@ -1,10 +1,10 @@
 /** The namespace that a figure's parts, conditions and `$pod` refer to. */
 import type { KubernetesObject } from '../model/api/object.ts';
+import type { Fields } from '../model/api/unvalidated.ts';
 import { type KubectlCall, kubectlCalls, valuesOfFlag } from '../model/figures/parsed.ts';
 import type { Files } from '../model/steps/steps.ts';
 import { isCommandLine, objectsIn, writtenTexts } from './files.ts';
 import { parseStep } from './parse.ts';
-import type { Fields } from './spellers.ts';
 
 type Objects = readonly Partial<KubernetesObject>[];
 

@@ -76,7 +76,8 @@ export function conditionOf(phrase: string, namespace: string): Condition | unde
 
 function counted(condition: Condition, amount: string | undefined, namespace: string): Condition {
   const grows = (condition.requests ?? condition.restarts) !== undefined;
-  const count = amount === 'no' ? 0 : grows ? `${amount}..` : Number(amount);
+  const number = grows ? `${amount}..` : Number(amount);
+  const count = amount === 'no' ? 0 : number;
   const isNamespaced = namespace !== 'default' && condition.requests === undefined && condition.objects !== 'Node';
   return { ...condition, ...(amount !== undefined && { count }), ...(isNamespaced && { namespace }) };
 }

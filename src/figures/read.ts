@@ -1,9 +1,9 @@
 /** From the text of a figure and its files to a `Figure`, or to its mistakes by line. */
 
 import { readYaml } from '../engine/api/read-yaml.ts';
-import { readLesson } from '../lessons/read/read.ts';
+import { mistakeInPart } from '../lessons/read/read.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
-import { scalarsIn } from '../model/api/unvalidated.ts';
+import { type Fields, isFields, scalarsIn } from '../model/api/unvalidated.ts';
 import { allSteps, stepListsOf } from '../model/figures/actions.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import {
@@ -22,7 +22,6 @@ import { extrasOfOlderFigure } from '../released/figures/extras.ts';
 import { withStepsCounted } from '../released/lessons/upgrade.ts';
 import { CLUSTER } from '../runs/schema/actions.ts';
 import { type Complaint, complaintsOf } from '../runs/schema/check.ts';
-import { typeOf } from '../runs/schema/forms.ts';
 import { lineIn, spelledOut } from '../runs/schema/read.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
@@ -37,7 +36,7 @@ import { namespaceOf } from './namespace.ts';
 import { parseManifests, parseStep } from './parse.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
 import { spellOut } from './short-forms.ts';
-import { type Fields, listed } from './spellers.ts';
+import { listed } from './spellers.ts';
 import { TEXT } from './text.ts';
 
 export type ReadFigure = { readonly figure: Figure } | { readonly mistakes: readonly FigureMistake[] };
@@ -64,15 +63,13 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
       .sort((one, other) => one.line - other.line),
   });
   if (text.length > MAX_FIGURE_BYTES) return wrong(1, TEXT.tooLong(MAX_FIGURE_BYTES / 1000));
-  const {
-    documents: [document, second],
-    mistake,
-  } = readYaml(text);
+  const { documents, mistake } = readYaml(text);
+  const [document, second] = documents;
   if (mistake !== undefined) return wrong(mistake.line, TEXT.notYaml(mistake.cause, mistake.isCertain === true));
-  if (typeOf(document?.value) !== 'object') return wrong(1, TEXT.empty);
+  const fields = document?.value;
+  if (!isFields(fields)) return wrong(1, TEXT.empty);
   if (document?.remark)
     return wrong(Number(/\d+/.exec(document.remark)?.[0]), TEXT.notYaml('this key is there twice', true));
-  const fields = document?.value as Fields;
   if ('apiVersion' in fields) return wrong(1, TEXT.isManifest);
   if (second !== undefined) return wrong(second.line, TEXT.oneDocument);
 
@@ -101,14 +98,8 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const isMap = isWholeMap(outline);
   const written = (isMap ? { ...spelled.fields, view: undefined } : spelled.fields) as Written;
   if (written.layers && !isMap) return all([['layers', TEXT.layersNeedMap]]);
-  const own = figureOf(
-    text,
-    fields,
-    written,
-    namespace,
-    named.map(({ path }) => [path, given[path] ?? '']),
-    spelled.captionPaths,
-  );
+  const files = named.map(({ path }) => [path, given[path] ?? ''] as const);
+  const own = figureOf(text, fields, written, namespace, files, spelled.captionPaths);
   const manifests = parseManifests(Object.values(own.files));
   const steps = new Map(allSteps(own).map((step) => [step, parseStep(step)]));
   const figure: Figure = { ...own, contents: contentsOf(own, manifests, steps) };
@@ -196,13 +187,8 @@ function* ofSense(written: Written, figure: Figure, manifests: Parsed): Generato
     const what = isInline(one) ? flawOfFile(TEXT.inlineManifest, one) : undefined;
     if (what !== undefined) yield [`manifest[${i}]`, what];
   }
-  if (
-    figure.manifest.length + figure.prepare.length + (figure.run?.length ?? 0) === 0 &&
-    controlActions(figure).length === 0 &&
-    !task &&
-    !figure.view
-  )
-    yield ['', TEXT.nothing];
+  const work = [figure.manifest, figure.prepare, figure.run ?? [], controlActions(figure)].flat();
+  if (work.length === 0 && !task && !figure.view) yield ['', TEXT.nothing];
   yield* ofControls(figure, manifests);
   if (written.users && written.traffic) yield ['traffic', TEXT.usersTwice];
   if (task && buttons.length === 0 && !task.solution) yield ['task', TEXT.needsSolution];
@@ -224,11 +210,8 @@ function* ofParts({ show = [], view }: Written, objects: readonly Partial<Kubern
 /** The reader of lessons knows which faults and options make sense. */
 function* ofActs(figure: Figure): Generator<Complaint> {
   const { cluster, sliders } = figure;
-  const check = (lesson: object): string | undefined => {
-    const filled = sliders.reduce((own, slider) => withValue(own, variablesOf(figure, slider), slider.to), lesson);
-    const read = readLesson(JSON.stringify({ lesson: 2, title: '-', stops: [{ name: '-' }], ...filled }));
-    return 'mistakes' in read ? read.mistakes[0]?.what : undefined;
-  };
+  const check = (part: object): string | undefined =>
+    mistakeInPart(sliders.reduce((own, slider) => withValue(own, variablesOf(figure, slider), slider.to), part));
   const ofCluster = check({ cluster });
   if (ofCluster !== undefined) yield ['cluster', ofCluster];
   for (const [path, steps] of Object.entries(stepListsOf(figure)))

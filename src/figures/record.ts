@@ -17,6 +17,7 @@ import type { ClusterState } from '../model/state/cluster-state.ts';
 import { SetbackError } from '../model/steps/setback.ts';
 import { filled, type Names, type Step } from '../model/steps/steps.ts';
 import { isIdea } from '../model/view-addresses.ts';
+import { freshCluster } from '../runs/steps/fresh-cluster.ts';
 import { PATIENCE_MS, Performer } from '../runs/steps/performer.ts';
 import { errorAt } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
@@ -28,7 +29,7 @@ import { figureAt } from './controls/values.ts';
 import { defaultsOf } from './defaults.ts';
 import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';
 import { Recorder, type Shot } from './recorder.ts';
-import { emptyCluster, type FigureHost, hostOf, setUp } from './setup.ts';
+import { type FigureHost, hostOf, setUp } from './setup.ts';
 import { timed } from './timing.ts';
 
 /** The room that a figure has needed in all the runs of its check. */
@@ -59,7 +60,7 @@ const TRAFFIC_ONLY_MS = 8_000;
 const REPEATING_MS = 75_000;
 const LEAD_MS = 1_500;
 /** A sentence among the actions waits until nothing has changed for so long. */
-const AT_REST_MS = 8_000;
+export const AT_REST_MS = 8_000;
 /** The picture of an idea has longer pipes, and may show the recent past. */
 const IDEA_TAIL_MS = 6_000;
 
@@ -84,13 +85,12 @@ export interface Beginning {
   readonly script: readonly Stop[];
   readonly controls: FigureControls;
   recorderFor(options: RecordOptions): Recorder;
-  filledIn(steps?: readonly Step[]): Step[];
 }
 
 export function begin(written: Figure, value: Values | undefined): Beginning {
   const variant = figureAt(written, value);
   const lesson = lessonOf(variant);
-  const watched = watchCluster(emptyCluster(variant));
+  const watched = watchCluster(freshCluster(variant.cluster, 1));
   const host = hostOf(watched.cluster);
   const names = setUp(host, variant, lesson);
   const figure = { ...filled(variant, names), text: written.text };
@@ -107,19 +107,8 @@ export function begin(written: Figure, value: Values | undefined): Beginning {
     names,
   );
   const hasUsers = watched.cluster.users().some(({ isScript }) => !isScript);
-  const filledIn = (steps: readonly Step[] = []): Step[] => filled(withFlows(variant, steps), names);
-  return {
-    variant,
-    figure,
-    names,
-    state: watched.state,
-    host,
-    performer,
-    script,
-    recorderFor,
-    filledIn,
-    controls: controlsOf(variant, hasUsers),
-  };
+  const controls = controlsOf(variant, hasUsers);
+  return { variant, figure, names, state: watched.state, host, performer, script, recorderFor, controls };
 }
 
 export type Films = (layout: FigureLayout, value?: Values, moves?: RecordOptions['moves']) => Film;
@@ -154,7 +143,7 @@ function opensAtEnd(figure: Figure, { scene: { lack, isBlank } }: Shot): boolean
 /** Throws a `SetbackError`, with the path of the figure's key, for what the cluster refuses or what never happens. */
 export function record(written: Figure, options: RecordOptions = {}): Recorded {
   const { value = firstValueOf(written), moves = [], isChecked } = options;
-  const { figure, host, performer, script, recorderFor, filledIn, controls } = begin(written, value);
+  const { variant, figure, names, host, performer, script, recorderFor, controls } = begin(written, value);
   const recorder = recorderFor(options);
   const audit = isChecked ? new TrafficAudit() : undefined;
   performer.onLook = () => {
@@ -165,19 +154,18 @@ export function record(written: Figure, options: RecordOptions = {}): Recorded {
   audit?.look(host.cluster);
   const run = new FigureRun(figure, performer, recorder);
   if (controls.canPlay) run.playScript(script);
-  for (const move of moves) run.playMove(filledIn(move === true ? figure.buttons[0]?.run : [move].flat()), move);
+  for (const move of moves) {
+    const steps = move === true ? figure.buttons[0]?.run : [move].flat();
+    run.playMove(filled(withFlows(variant, steps), names), move);
+  }
   const isFirstValue = `${value}` === `${firstValueOf(written)}`;
   // In the architecture, each film begins with the sentence about the part that the reader has chosen.
   const beginsWithStill =
     (isFirstValue || written.parts !== undefined) && !opensAtEnd(written, recorder.shots[0] as Shot);
   const film = timed(withoutEmptyStart(recorder.shots), beginsWithStill);
   const traffic = audit?.findings(host.cluster, (recorder.shots.at(-1)?.position.at ?? 0) + 200) ?? [];
-  return {
-    film: { ...film, run: { options: figure.cluster, inputs: host.inputs } },
-    recorder,
-    cluster: host.cluster,
-    traffic,
-  };
+  const { cluster, inputs } = host;
+  return { film: { ...film, run: { options: figure.cluster, inputs } }, recorder, cluster, traffic };
 }
 
 /** A picture whose subject is created after Play begins when it has something to show. */
@@ -195,6 +183,10 @@ export function quietMsOf(figure: Figure, { faults }: SimulatedCluster, changedA
   const isUnfolding = faults.some(({ since, until }) => until !== undefined || changedAt < since + QUIET_WITH_FAULT_MS);
   return isUnfolding ? QUIET_WITH_FAULT_MS : (defaultsOf(figure).pauseMs ?? QUIET_MS);
 }
+
+/** Whether requests flow, apart from those of scripts in pods. */
+export const hasVisitors = (cluster: SimulatedCluster): boolean =>
+  cluster.users().some(({ isScript, isAsking }) => isAsking && !isScript);
 
 /** The moves that lead to the end of a figure that is not playable. */
 export function usualMoves(figure: Figure): NonNullable<RecordOptions['moves']> {
@@ -219,15 +211,17 @@ class FigureRun {
     const performer = this.#performer;
     const recorder = this.#recorder;
     // The requests are seen to flow before anything changes.
-    if (this.#hasUsers) performer.pass(stops.length > 0 ? LEAD_MS : TRAFFIC_ONLY_MS);
+    if (hasVisitors(performer.watch.cluster)) performer.pass(stops.length > 0 ? LEAD_MS : TRAFFIC_ONLY_MS);
     recorder.lastStepAt = performer.watch.cluster.now;
     const isOpen = Boolean(loneButtonOf(this.#figure) ?? task);
     const isOnlyRun = !isOpen && !isPlayable(this.#figure) && settingsOf(this.#figure).length === 0;
     this.#perform(stops, () => {
       if (until === undefined) return this.#untilQuiet(() => isOnlyRun && recorder.captions.pending.length > 0);
-      if (!performer.pass(PATIENCE_MS, () => performer.watch.holds(until))) throw performer.never(until, 'until');
+      if (!performer.waitFor(until, PATIENCE_MS)) throw performer.never(until, 'until');
       recorder.lastStepAt = performer.watch.cluster.now;
-      performer.pass(this.#hasUsers || this.#figure.view?.startsWith('idea/probes') ? this.#tailMs : 300);
+      performer.pass(
+        hasVisitors(performer.watch.cluster) || this.#figure.view?.startsWith('idea/probes') ? this.#tailMs : 300,
+      );
     });
     recorder.cut(this.#tailMs, isOpen ? undefined : this.#closing);
   }
@@ -241,13 +235,9 @@ class FigureRun {
     recorder.moves++;
     recorder.captions.noteMove();
     recorder.lastStepAt = cluster.now;
-    const stops = stopsOf(steps, path);
     const isTyped = typeof move === 'string';
-    this.#perform(
-      stops,
-      () => this.#untilQuiet(() => !isTyped && (task ? !recorder.isDone : recorder.captions.pending.length > 0)),
-      isTyped,
-    );
+    const isAwaited = (): boolean => !isTyped && (task ? !recorder.isDone : recorder.captions.pending.length > 0);
+    this.#perform(stopsOf(steps, path), () => this.#untilQuiet(isAwaited), isTyped);
     // A command that goes on, such as `kubectl get -w`, would swallow the next one.
     if (isTyped && this.#isAtWork) {
       const isEditing = cluster.terminal(TERMINAL).editor !== undefined;
@@ -260,10 +250,6 @@ class FigureRun {
 
   get #tailMs(): number {
     return isIdea(this.#figure.view ?? '') ? IDEA_TAIL_MS : TAIL_MS;
-  }
-
-  get #hasUsers(): boolean {
-    return this.#performer.watch.cluster.users().some(({ isScript, isAsking }) => isAsking && !isScript);
   }
 
   get #closing(): Figure['captions'][number] | undefined {

@@ -2,16 +2,14 @@
 
 import type { Mirror } from '../client/mirror/mirror.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
-import type { FigureLayout } from '../model/figures/size.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import type { Watch } from '../runs/steps/watch.ts';
-import type { FilmFrame, Span, Spans, Touchable, Way } from '../scene/figure/film.ts';
+import type { FilmFrame, Spans, Touchable, Way } from '../scene/figure/film.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
-import type { Plan } from '../scene/figure/plan.ts';
 import { whatIsSaid } from '../scene/health/what-is-said.ts';
 import type { WatchedCluster } from '../server/headless/scene.ts';
 import { beatText } from '../words/index.ts';
-import { Camera } from './camera.ts';
+import { Camera, type Framing } from './camera.ts';
 import { Captions } from './captions.ts';
 import { Legibility } from './legibility.ts';
 import { touchesIn } from './live/touches.ts';
@@ -36,15 +34,9 @@ export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
 
 type Watched = WatchedCluster & { readonly state: Mirror };
 
-export interface Recording {
+export interface Recording extends Framing {
   /** With its names filled in. */
   readonly figure: Figure;
-  readonly layout: FigureLayout;
-  /** The parts of a picture's sheet that are shown. */
-  readonly bands?: readonly Span[];
-  readonly plan?: Plan;
-  /** It finds out how much of its sheet the picture needs, in both layouts. */
-  readonly isMeasuring?: boolean;
   /** The pod that `$pod` names. */
   readonly pod?: string;
 }
@@ -285,16 +277,8 @@ export class Recorder {
 
   #shoot(mustKeep: boolean, isFlight = false): void {
     const { cluster } = this.#watched;
-    const { figure, layout, bands, plan, isMeasuring } = this.#recording;
-    const exposure = {
-      layout,
-      bands,
-      plan,
-      isMeasuring,
-      look: this.#look,
-      moment: this.#moment,
-      received: this.#requests.received,
-    };
+    const { figure, isMeasuring } = this.#recording;
+    const exposure = { ...this.#recording, look: this.#look, moment: this.#moment, received: this.#requests.received };
     const { live, ...scene } = this.camera.draw(exposure);
     const fresh = live?.beads.filter(({ id }) => !this.#beadIds.has(id)) ?? [];
     for (const { id } of fresh) this.#beadIds.add(id);

@@ -3,9 +3,7 @@
 import { LESSON_SCHEMA } from '../lessons/read/schema/lesson.ts';
 import { ADD_ONS } from '../model/figures/figure.ts';
 import { MAP_LAYERS } from '../model/map-layers.ts';
-import type { Schema } from '../runs/schema/forms.ts';
-
-type Fields = Readonly<Record<string, Schema>>;
+import { type Fields, map, oneOf, type Schema } from '../runs/schema/forms.ts';
 
 const LESSON = LESSON_SCHEMA.properties as Record<'cluster' | 'stops', Schema>;
 export const STOP = LESSON.stops.items?.properties as Record<
@@ -22,7 +20,6 @@ const fields = (properties: Fields, ...required: string[]): Schema => ({
   required,
   additionalProperties: false,
 });
-const exactlyOne = (...names: string[]): Schema => ({ oneOf: names.map((name) => ({ required: [name] })) });
 const text = (description: string, maxLength?: number): Schema => ({ type: 'string', description, maxLength });
 const number = (description: string, minimum = 0): Schema => ({ type: 'number', description, minimum, maximum: 1e9 });
 const list = (items: Schema, maxItems: number): Schema => ({ type: 'array', items, minItems: 1, maxItems });
@@ -95,7 +92,7 @@ const SLIDER = fields(
 
 const BUTTON: Schema = {
   ...fields({ label: LABEL, exec: text('A command in `$pod`.'), run: described(STEPS, 'Its actions.') }, 'label'),
-  ...exactlyOne('exec', 'run'),
+  ...oneOf(['exec', 'run']),
 };
 
 const TASK = fields(
@@ -129,30 +126,20 @@ export const FIGURE_SCHEMA: Schema = fields({
   ),
   look: described(LOOK, 'The parts, objects or words that are highlighted throughout.'),
   hide: described(LOOK, 'The parts, objects or lines of text that are left out.'),
-  words: {
-    type: 'object',
-    additionalProperties: text('What is written in their place.', 60),
-    description: 'Your own words for words of the picture, such as `kind-worker: node-a`.',
-  },
-  notes: {
-    type: 'object',
-    additionalProperties: text('The words below it.', 60),
-    description: 'Your annotations, by part.',
-  },
-  fields: {
-    type: 'object',
-    additionalProperties: list(text('A label, or the end of a path.'), 4),
-    description: 'The fields or labels to show, by part.',
-  },
+  words: map(
+    'Your own words for words of the picture, such as `kind-worker: node-a`.',
+    text('What is written in their place.', 60),
+  ),
+  notes: map('Your annotations, by part.', text('The words below it.', 60)),
+  fields: map('The fields or labels to show, by part.', list(text('A label, or the end of a path.'), 4)),
   view: described(
     STOP.view,
     'A picture, or one of the denser views. Without it, the figure is the map, or the parts in "show".',
   ),
-  links: {
-    type: 'object',
-    additionalProperties: text('Where the part is explained.', 500),
-    description: 'With `view: architecture`, your own link for each part, such as `scheduler: "#the-scheduler"`.',
-  },
+  links: map(
+    'With `view: architecture`, your own link for each part, such as `scheduler: "#the-scheduler"`.',
+    text('Where the part is explained.', 500),
+  ),
   choices: described(STOP.choices, 'What is chosen in the picture.'),
   height: described(list({ type: 'number' }, 2), 'In pixels, or `[wide, narrow]`. A build measures it.'),
   run: described({ ...STEPS, minItems: 0 }, 'What happens after Play: actions that run in turn, or `none`.'),

@@ -1,15 +1,14 @@
 /** Brings a cluster to the first frame of a figure. */
 
-import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
+import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { enter } from '../lessons/play/stops.ts';
 import { sendsUsers } from '../model/figures/actions.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import type { RunInput } from '../model/runs/run.ts';
 import { SetbackError } from '../model/steps/setback.ts';
-import type { Names, Step } from '../model/steps/steps.ts';
+import { isWait, type Names } from '../model/steps/steps.ts';
 import { isIdea } from '../model/view-addresses.ts';
-import { withCost } from '../model/work.ts';
 import { Performer, type StepHost, stepHostOf } from '../runs/steps/performer.ts';
 import { defaultsOf, usualUsers } from './defaults.ts';
 import { isBeforeFirstFrame, stopsForUsers } from './lesson.ts';
@@ -28,9 +27,9 @@ export interface FigureHost extends StepHost {
   readonly inputs: readonly RunInput[];
 }
 
-export function hostOf(cluster: SimulatedCluster, before: readonly RunInput[] = []): FigureHost {
+export function hostOf(cluster: SimulatedCluster): FigureHost {
   const ground = stepHostOf(cluster);
-  const inputs = [...before];
+  const inputs: RunInput[] = [];
   return {
     ...ground,
     inputs,
@@ -39,16 +38,6 @@ export function hostOf(cluster: SimulatedCluster, before: readonly RunInput[] = 
       ground.input(input, reply);
     },
   };
-}
-
-/** Most figures begin with the same empty cluster, and copying one is far quicker than starting it. */
-let empty: { readonly options: string; readonly result: SimulatedCluster; countAgain(): void } | undefined;
-
-export function emptyCluster({ cluster }: Figure): SimulatedCluster {
-  const options = JSON.stringify(cluster);
-  if (empty?.options === options) empty.countAgain();
-  else empty = { options, ...withCost(() => createCluster(cluster)) };
-  return empty.result.fork();
 }
 
 /** Plays the stops that come before the first frame. A `SetbackError` has the path of the figure's key. */
@@ -74,7 +63,7 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
     }
     // An author who ends with `wait` has chosen the moment.
     if (stop.prepare === undefined || isWait(stop.prepare.at(-1))) return;
-    if (stop.name !== 'users') idle.pass(READY_WITHIN_MS, () => idle.watch.holds(coming));
+    if (stop.name !== 'users') idle.waitFor(coming, READY_WITHIN_MS);
     if (stop.name === 'manifest' && figure.show.includes('probes')) idle.pass(PROBING_MS);
     idle.pass(SETTLING_MS + (stop.name === 'install' || (isSlow && stop.name !== 'users') ? STARTING_MS : 0));
   };
@@ -89,5 +78,3 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
   play(before.at(-1) as Stop);
   return names;
 }
-
-const isWait = (step: Step | undefined): boolean => typeof step === 'object' && 'wait' in step;

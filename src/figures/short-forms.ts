@@ -1,11 +1,12 @@
 /** Spells out a figure's short forms, so that the schema of lessons can check the rest. */
 
+import { type Fields, isFields } from '../model/api/unvalidated.ts';
 import type { Complaint } from '../runs/schema/check.ts';
 import { longFormOf } from '../runs/schema/short-actions.ts';
 import { controlSpellers } from './controls/spelling.ts';
 import { flowsIn, OWN_TARGET } from './flows.ts';
 import { COUNTERS, conditionOf, counterOf } from './phrases.ts';
-import { each, type Fields, isFields, listed, type Speller } from './spellers.ts';
+import { each, listed, type Speller } from './spellers.ts';
 import { TEXT } from './text.ts';
 
 export interface SpelledOut {
@@ -54,13 +55,8 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
     (value, path) =>
       (steps(value, path) as unknown[]).map((step, i) => {
         if (!isFields(step) || !('say' in step)) return step;
-        said.push([
-          `${list}[${i}]`,
-          {
-            ...(each(step, `${path}[${i}]`, { look: names }) as Fields),
-            when: list === 'run' && i === 0 ? 'start' : 'run',
-          },
-        ]);
+        const caption = each(step, `${path}[${i}]`, { look: names }) as Fields;
+        said.push([`${list}[${i}]`, { ...caption, when: list === 'run' && i === 0 ? 'start' : 'run' }]);
         return { write: {} };
       });
   const names: Speller = (value) => (typeof value === 'string' ? value.split(/\s*,\s*/) : value);
@@ -78,20 +74,12 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
       return { when: when(phrase, `${path}[${key}]`), ...(position && { switch: position === 'on' }), ...own };
     });
   };
-  const counter: Speller = (value, path) =>
-    typeof value !== 'string'
-      ? value
-      : (counterOf(value, namespace) ??
-        wrong(
-          path,
-          TEXT.counter(
-            value.slice(0, 60),
-            Object.keys(COUNTERS)
-              .map((one) => `"${one}"`)
-              .join(', '),
-          ),
-          counterOf('pods', namespace),
-        ));
+  const counter: Speller = (value, path) => {
+    if (typeof value !== 'string') return value;
+    const known = Object.keys(COUNTERS).map((one) => `"${one}"`);
+    const what = TEXT.counter(value.slice(0, 60), known.join(', '));
+    return counterOf(value, namespace) ?? wrong(path, what, counterOf('pods', namespace));
+  };
   const fields = each(written, '', {
     manifest: listed,
     height: listed,

@@ -1,9 +1,6 @@
 /** The tools with which short forms are spelled out. */
-import { typeOf } from '../runs/schema/forms.ts';
+import { isFields } from '../model/api/unvalidated.ts';
 
-export type Fields = Record<string, unknown>;
-
-export const isFields = (value: unknown): value is Fields => typeOf(value) === 'object';
 export const listed = (value: unknown): unknown[] => (Array.isArray(value) ? value : [value]);
 
 export type Speller = (value: unknown, path: string) => unknown;

@@ -58,11 +58,9 @@ function inlineBlockOf<Node extends PageNode>(code: Node): FoundBlock<Node> | un
   const text = /^(P|LI)$/.test(parent?.nodeName ?? '') ? textOf(code) : '';
   if (parent === null || !isInlineCommand(text)) return undefined;
   const siblings = [...parent.childNodes];
-  const before = siblings.slice(0, siblings.indexOf(code)).map(textOf).join('');
-  const after = siblings
-    .slice(siblings.indexOf(code) + 1)
-    .map(textOf)
-    .join('');
+  const texts = siblings.map(textOf);
+  const before = texts.slice(0, siblings.indexOf(code)).join('');
+  const after = texts.slice(siblings.indexOf(code) + 1).join('');
   if (!/(^|[:\n]) *$/.test(before) || !/^ *(\n|$)/.test(after)) return undefined;
   const outer = parent.nodeName === 'P' && after.trim() === '' ? (parent as Node) : code;
   return { outer, text, language: 'sh', isInline: true, ...marksOf([code, ...ancestorsOf(code)]) };

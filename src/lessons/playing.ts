@@ -1,6 +1,6 @@
 /** What playing a lesson needs of the engine. The page loads it on first use, as a part. */
 
-import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
+import { part } from '../engine/kernel/parts.ts';
 // This module declares the part `terminal`.
 import type {} from '../engine/os/shell/builtins.ts';
 import { filled } from '../model/steps/steps.ts';
@@ -13,23 +13,19 @@ import type { Stop } from './format/lesson.ts';
 import { judgeExam } from './mark/exams.ts';
 import { outputOfSymptom, outputsOfCause } from './mark/goals.ts';
 import { compare } from './play/comparison.ts';
+import { latest } from './play/latest.ts';
 import { applyFix, follow, outageOf, trigger } from './play/outages.ts';
-import { begin, enter, performerOf, rehearse } from './play/stops.ts';
+import { begun, enter, performerOf, rehearse } from './play/stops.ts';
 import { targetsOf } from './play/targets.ts';
 import { reportOn, reportOnGoal, solve, startAt, startOfAttempt } from './play/task-calls.ts';
 import { attempt } from './play/trial.ts';
 
-const rehearsals = new WeakMap<History, { readonly key: string; readonly stopRun: StopRun }>();
+const keptRehearsal = latest<StopRun>();
 
 /** The last rehearsal counts for as long as the run stays where it was. */
 function rehearsed(history: History, stopData: StopData): StopRun {
-  const key = JSON.stringify([history.branch, history.script.inputs.length, history.cluster.position, stopData]);
-  const last = rehearsals.get(history);
-  if (last?.key === key) return last.stopRun;
-  const stopRun = rehearse(history, stopData);
-  stopIfPartMissed();
-  rehearsals.set(history, { key, stopRun });
-  return stopRun;
+  const key = [history.branch, history.script.inputs.length, history.cluster.position, stopData];
+  return keptRehearsal(history, key, () => rehearse(history, stopData));
 }
 
 /** Whether the stop types commands, or asks the reader to. */
@@ -58,7 +54,9 @@ export default function lessonCalls({ history, tellsStories, beginStory, endStor
       return null;
     },
     begin(stopData) {
-      const stopRun = begin(history, stopData, rehearsed(history, stopData));
+      // Only if a stop ends in a copy are its acts begun in the cluster itself.
+      const stopRun = rehearsed(history, stopData);
+      begun(history, stopData);
       if (stopData.stop.do !== undefined || (stopRun.end > stopRun.since && tellsStories)) beginStory();
       history.cluster.publish();
       return stopRun;

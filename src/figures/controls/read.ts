@@ -1,5 +1,6 @@
 /** From controls that have passed the schema to those of a `Figure`, and what no schema can say of them. */
 
+import type { Fields } from '../../model/api/unvalidated.ts';
 import {
   type Controlled,
   type FigureButton,
@@ -14,7 +15,7 @@ import { type Step, variablesIn } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import type { Complaint } from '../../runs/schema/check.ts';
 import { without } from '../files.ts';
-import { type Fields, listed } from '../spellers.ts';
+import { listed } from '../spellers.ts';
 import { TEXT } from '../text.ts';
 import { pathOfControl, setsRate } from './spelling.ts';
 import { variablesOf } from './values.ts';

@@ -1,6 +1,8 @@
 /** The short forms of a figure's controls. Each kind may be written once or as a list, and becomes a list. */
+
+import { type Fields, isFields } from '../../model/api/unvalidated.ts';
 import { FILE_NAME } from '../files.ts';
-import { each, type Fields, isFields, listed, type Speller } from '../spellers.ts';
+import { each, listed, type Speller } from '../spellers.ts';
 
 interface Spellers {
   readonly names: Speller;

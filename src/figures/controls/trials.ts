@@ -20,7 +20,7 @@ import type { Recorded, RecordOptions } from '../record.ts';
 import { TEXT } from '../text.ts';
 import { timed } from '../timing.ts';
 
-type Found = readonly [path: string, what: string, level?: FigureMistake['level']];
+export type Found = readonly [path: string, what: string, level?: FigureMistake['level']];
 
 /** The time between two moves, which is enough for pods to start. */
 const BETWEEN_MS = 12_000;
@@ -35,8 +35,10 @@ const MOST_FRAMES = 80;
 const otherValuesOf = (setting: Setting): number[] =>
   (isSlider(setting) ? [setting.from, setting.to] : [1, 0]).filter((value) => value !== Number(setting.start));
 
-const shownValue = (setting: Setting, value: number): string =>
-  isSlider(setting) ? `${value}` : value ? TEXT.on : TEXT.off;
+function shownValue(setting: Setting, value: number): string {
+  if (isSlider(setting)) return `${value}`;
+  return value ? TEXT.on : TEXT.off;
+}
 
 interface Start {
   readonly value: Values | undefined;
@@ -98,7 +100,8 @@ export function playMoves(
     for (let frame = 0; frame < MOST_FRAMES && !run.isQuiet; frame++) {
       if (cluster.faults.length > 0 || move === moves.at(-1)) patientUntil ??= movedAt + PATIENT_MS;
       const sequence = tick.moment.sequences?.find((one) => one.move === recorder.moves);
-      const allowedMs = sequence === undefined ? BETWEEN_MS : sequence.terminal ? COMMAND_MS : PATIENT_MS;
+      const ofSequence = sequence?.terminal ? COMMAND_MS : PATIENT_MS;
+      const allowedMs = sequence === undefined ? BETWEEN_MS : ofSequence;
       const isPatient = cluster.now < (patientUntil ?? 0) && isAwaited(run);
       if (cluster.now > movedAt + allowedMs && !isPatient) break;
       tick = run.tick(undefined, Math.min(3 * (cluster.now - movedAt), LONGEST_FRAME_MS));

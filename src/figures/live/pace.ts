@@ -1,6 +1,7 @@
 /** How much of the cluster's time each frame of a live run covers. */
 
 import { sleepMsOf } from '../../model/figures/actions.ts';
+import { isWait } from '../../model/steps/steps.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
 
 /** A frame is shown for so long. */
@@ -30,7 +31,7 @@ export function sliceMs({ now, actedAt, changedAt, isQuiet, latest }: Pace): num
   const waitedMs = now - (latest?.begunAt ?? now);
   const sleepMs = sleepMsOf(step);
   if (sleepMs !== undefined) return Math.min(sleepMs - waitedMs, Math.max(FRAME_MS, sleepMs / SLEEP_FRAMES));
-  if (typeof step === 'object' && 'wait' in step) return Math.min(FRAME_MS * WAITING_SPEED, FRAME_MS + waitedMs / 2);
+  if (isWait(step)) return Math.min(FRAME_MS * WAITING_SPEED, FRAME_MS + waitedMs / 2);
   if (now - actedAt < FRAME_MS) return Math.max(SHORTEST_MS, now - actedAt);
   return FRAME_MS * (isQuiet ? 1 : Math.min(TOP_SPEED, 1 + (now - Math.max(actedAt, changedAt)) / SPEEDING_MS));
 }

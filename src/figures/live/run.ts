@@ -4,11 +4,11 @@
  */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { unlessStuck } from '../../lessons/play/stops.ts';
 import { sleepMsOf } from '../../model/figures/actions.ts';
 import { controlActions, type FigureButton, type Setting, settingsOf } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import { filled, type Names, type Step } from '../../model/steps/steps.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
+import { filled, isWait, type Names, type Step } from '../../model/steps/steps.ts';
 import { TERMINAL } from '../../runs/steps/watch.ts';
 import { LONGEST_TRAVEL_MS } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Sequence, Tick } from '../../scene/figure/live.ts';
@@ -16,7 +16,7 @@ import { reasonIn } from '../commands.ts';
 import { actionsAt, withValue } from '../controls/values.ts';
 import { withFlows } from '../lesson.ts';
 import { MOST_LETTERS } from '../narration.ts';
-import { type Beginning, begin, quietMsOf, type RecordOptions } from '../record.ts';
+import { AT_REST_MS, type Beginning, begin, hasVisitors, quietMsOf, type RecordOptions } from '../record.ts';
 import type { Recorder, Shot } from '../recorder.ts';
 import { TEXT } from '../text.ts';
 import { frameOf, requestsOf } from '../timing.ts';
@@ -31,8 +31,6 @@ const ERROR_FRAMES = 28;
 /** A story tells the first consequences of an act. Later ones are shown as they come. */
 const STORY_MS = 15_000;
 const STORY_STEP_MS = 600;
-/** A sentence that follows an action waits until nothing has changed for so long. */
-const AT_REST_MS = 8_000;
 /** A command that takes longer than this is waiting for something. */
 const SLOW_COMMAND_MS = 3_000;
 
@@ -94,6 +92,7 @@ export class LiveRun {
     const shot = recorder.shootNow();
     if (++this.#frames > (this.#error?.untilFrame ?? 0)) this.#error = undefined;
     const { position, caption, moves, isDone } = shot;
+    const stillMs = shot.endsStoryStep ? STORY_STEP_MS : FRAME_MS;
     return {
       frame: { ...frameOf(shot), caption: this.#error?.sentence ?? this.#unlessWaiting(caption) },
       moment: {
@@ -109,15 +108,11 @@ export class LiveRun {
       },
       options: figure.cluster,
       requests: requestsOf(shot),
-      shownMs: shot.isFlight ? LONGEST_TRAVEL_MS : shot.endsStoryStep ? STORY_STEP_MS : FRAME_MS,
+      shownMs: shot.isFlight ? LONGEST_TRAVEL_MS : stillMs,
       elapsedMs: cluster.now - performer.watch.since,
       hasOverruled: hasFollowed || this.failures.length > failuresBefore,
-      isAtRest: this.isQuiet && !this.#hasUsers && this.#error === undefined,
+      isAtRest: this.isQuiet && !hasVisitors(this.cluster) && this.#error === undefined,
     };
-  }
-
-  get #hasUsers(): boolean {
-    return this.cluster.users().some(({ isScript, isAsking }) => isAsking && !isScript);
   }
 
   /** The cluster is not called calm while a command still waits. */
@@ -226,7 +221,7 @@ export class LiveRun {
     const { recorder, cluster } = this;
     const caption = recorder.captions.all.find((one) => one.path === `${path}[${index}]`);
     if (caption === undefined || move !== recorder.moves) return false;
-    if (index > 0 && !('wait' in Object(steps[index - 1]))) {
+    if (index > 0 && !isWait(steps[index - 1])) {
       if (cluster.faults.some(({ id }) => faults.includes(id))) return false;
       const isAtRest = cluster.now > Math.max(this.#actedAt, recorder.changedAt) + AT_REST_MS;
       if (!isAtRest && sleepMsOf(steps[index - 1]) === undefined) return true;
@@ -239,7 +234,7 @@ export class LiveRun {
     this.#actedAt = this.cluster.now;
     this.recorder.captions.noteAct();
     // A story holds the clock, which would stop the requests.
-    if (!this.#hasUsers) this.recorder.story?.foresee(this.cluster, STORY_MS);
+    if (!hasVisitors(this.cluster)) this.recorder.story?.foresee(this.cluster, STORY_MS);
   }
 
   #failed({ label, path, move, index, undo }: Sequence, error: string): void {

@@ -1,7 +1,8 @@
 /** Carries out the actions of a reader's moves side by side, so that one that waits never holds up the next. */
+
 import { sleepMsOf } from '../../model/figures/actions.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
-import type { Files, Step } from '../../model/steps/steps.ts';
+import { type Files, isWait, type Step } from '../../model/steps/steps.ts';
 import { refusalOf } from '../../runs/history/playhead.ts';
 import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
 import { errorAt } from '../../runs/steps/typed-commands.ts';
@@ -83,7 +84,7 @@ export class Sequences {
     if (sleepMs !== undefined) return now >= sequence.begunAt + sleepMs;
     if (typeof step === 'object' && 'write' in step && Object.keys(step.write).length === 0)
       return !this.#listener.waitsToSay(sequence);
-    if (typeof step === 'object' && 'wait' in step) {
+    if (isWait(step)) {
       if (now > sequence.begunAt + PATIENCE_MS) this.#fail(sequence, TEXT.controls.waitedInVain);
       return watch.holds((this.#listener.complete(step) as typeof step).wait);
     }

@@ -66,11 +66,9 @@ export function outageRuns(state: ClusterState, answers: Answers | undefined, co
   const peaks = peaksOf(all);
   const isOnlySlow = runs[0]?.result !== undefined && runs[0].points.every(({ unanswered }) => unanswered === 0);
   const hasPods = all.some(({ ready }) => ready !== undefined);
-  const lanes: Lane[] = isSlim
-    ? [isOnlySlow ? 'wait' : 'requests']
-    : hasPods
-      ? ['requests', 'wait', 'pods']
-      : ['requests', 'wait'];
+  const allLanes: Lane[] = hasPods ? ['requests', 'wait', 'pods'] : ['requests', 'wait'];
+  const mainLane = isOnlySlow ? 'wait' : 'requests';
+  const lanes: Lane[] = isSlim ? [mainLane] : allLanes;
   const tops = { requests: CHART.perSecond(peaks.requests), wait: waitText(peaks.wait), pods: String(peaks.pods) };
   if (!isSlim)
     sheet.add(
@@ -93,7 +91,7 @@ export function outageRuns(state: ClusterState, answers: Answers | undefined, co
     const percent = failingOf(after);
     const wait = waitText(meanWaitOf(after));
     const result = isOnlySlow && percent === 0 ? CHART.meanWait(wait) : CHART.failed(percent);
-    const colour = run?.result === 'prevented' ? GOOD : percent > 0 || run?.links.at(-1) ? BAD : GOOD;
+    const colour = run?.result !== 'prevented' && (percent > 0 || run?.links.at(-1)) ? BAD : GOOD;
     const style = { width: area.width / 2, isBold: true, isName: true };
     const x = scaleOf(span.from, span.to, area.x, right(area))(state.now);
     sheet.add(

@@ -2,14 +2,16 @@
 
 import { leavesNoTrace } from '../../model/protocol/ran-line.ts';
 import type { Run } from '../../model/runs/run.ts';
+import type { ClusterOptions } from '../../model/state/options.ts';
 import type { ActionsOfRun } from '../format/calls.ts';
-import { readLesson } from '../read/read.ts';
+import { mistakeInPart } from '../read/read.ts';
 import { doneIn } from './commands-of-run.ts';
 import { stepOf, waysOf } from './steps-of-run.ts';
 import { findingsOf } from './variables.ts';
 
-const isValid = (part: object): boolean =>
-  'lesson' in readLesson(JSON.stringify({ lesson: 2, title: 'x', stops: [{ name: 'x' }], ...part }));
+/** Those of a run's options that a lesson may have. */
+export const optionsForLesson = (options: ClusterOptions): ClusterOptions =>
+  Object.fromEntries(Object.entries(options).filter(([key, value]) => !mistakeInPart({ cluster: { [key]: value } })));
 
 export function actionsOf(run: Run): ActionsOfRun {
   const actions = doneIn(run).flatMap((one): ActionsOfRun['actions'] => {
@@ -24,12 +26,10 @@ export function actionsOf(run: Run): ActionsOfRun {
       }));
     }
     const step = stepOf(one);
-    return [{ at: one.at, step: isValid({ stops: [{ name: 'x', do: [step] }] }) ? step : { act: one.act } }];
+    return [{ at: one.at, step: mistakeInPart({ stops: [{ name: 'x', do: [step] }] }) ? { act: one.act } : step }];
   });
   return {
-    cluster: Object.fromEntries(
-      Object.entries(run.options).filter(([key, value]) => isValid({ cluster: { [key]: value } })),
-    ),
+    cluster: optionsForLesson(run.options),
     actions,
     pods: [...findingsOf(run.choices)].flatMap(([name, { pods, namespace = 'default' }]) =>
       pods ? { name, namespace } : [],

@@ -5,7 +5,7 @@ import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { stringsIn } from '../../model/api/unvalidated.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { PrintedLine } from '../../model/steps/printed-lines.ts';
-import { SetbackError } from '../../model/steps/setback.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import type { Finding, Names, Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import { titleOf } from '../../runs/history/act-title.ts';
@@ -14,8 +14,9 @@ import { TERMINAL } from '../../runs/steps/watch.ts';
 import type { Draft, DraftedStop, DraftProgress, RunToDraft } from '../format/calls.ts';
 import { CHECKED_SEEDS, MAX_LESSON_BYTES, type Stop } from '../format/lesson.ts';
 import { enter, play, rehearse } from '../play/stops.ts';
-import { readLesson } from '../read/read.ts';
+import { mistakeInPart } from '../read/read.ts';
 import { stoppedIn } from '../review/stopped-parts.ts';
+import { optionsForLesson } from './actions-of-run.ts';
 import { type Command, doneIn, type OtherAct } from './commands-of-run.ts';
 import { playLeadIn } from './lead-in.ts';
 import { stepOf, waysBefore, waysOf, waysToFinish } from './steps-of-run.ts';
@@ -37,6 +38,14 @@ type Done = readonly (Command | OtherAct)[];
 interface Played {
   readonly cluster: SimulatedCluster;
   readonly names: Names;
+}
+
+interface Tried {
+  readonly stop: Stop;
+  readonly played: Played;
+  readonly result: DraftedStop;
+  /** How long its actions have taken. */
+  readonly ms: number;
 }
 
 /** The draft that is being made. Its page has an engine for nothing else. */
@@ -80,8 +89,7 @@ export function draftOf(run: RunToDraft, seeds = CHECKED_SEEDS): Draft {
 }
 
 function* stepsOfDraft(run: RunToDraft, done: Done, seeds: number, early?: Draft): Generator<DraftProgress, Draft> {
-  const isAllowed = ([key, value]: [string, unknown]): boolean => isValid({ cluster: { [key]: value } });
-  const cluster: ClusterOptions = Object.fromEntries(Object.entries(run.options).filter(isAllowed));
+  const cluster = optionsForLesson(run.options);
   const drafter = new Drafter(cluster, seeds, run);
   const leftOut = Object.keys(run.options).filter((key) => !(key in cluster));
   const groups = groupsOf(done);
@@ -114,9 +122,6 @@ function groupsOf(done: Done): [Command | OtherAct, ...OtherAct[]][] {
   return groups;
 }
 
-const isValid = (part: object): boolean =>
-  'lesson' in readLesson(JSON.stringify({ lesson: 2, title: 'x', stops: [{ name: 'x' }], ...part }));
-
 class Drafter {
   readonly stops: DraftedStop[] = [];
   private played: readonly Played[];
@@ -146,12 +151,8 @@ class Drafter {
   /** A stop is named after its first step, which must not be one that an earlier stop has left unfinished. */
   private fromOwnStep(steps: DraftedStop['steps']): DraftedStop['steps'] {
     const left = this.stops.at(-1)?.unfinished?.map(({ fact }) => fact.say) ?? [];
-    return steps.slice(
-      Math.max(
-        0,
-        steps.findIndex(({ fact }) => !left.includes(fact.say)),
-      ),
-    );
+    const own = steps.findIndex(({ fact }) => !left.includes(fact.say));
+    return steps.slice(Math.max(0, own));
   }
 
   /**
@@ -162,50 +163,15 @@ class Drafter {
     const variables = new Map(this.variables);
     const pause = Math.min(MOST_WAIT_SECONDS, Math.round((at - (this.endedAt ?? at)) / 1000));
     const prepare = pause > 0 ? [{ wait: { seconds: `${pause}..` } }] : undefined;
-    let stop: Stop = { name: 'x', prepare, ...withVariables(steps, this.generated, variables) };
-    let endedAt = at;
-    let wholeEnd = 0;
-    const isFull = this.stops.length >= MOST_STOPS || JSON.stringify([this.stops, stop]).length > MOST_CHARS;
-    if (isFull || !isValid({ stops: [stop] })) return false;
-    const played: Played[] = [];
-    let result: DraftedStop = {
-      steps: [],
-      subjects: [],
-      output: [],
-    };
-    try {
-      for (const before of this.played) {
-        const host = remembering(stepHostOf(before.cluster.fork()));
-        const { names } = enter(host, { stop, files: {}, names: before.names });
-        if (played.length === 0 && nextAt - at < 1000 * MOST_WAIT_SECONDS) {
-          const whole = rehearse(host, { stop, files: {}, names });
-          wholeEnd = whole.end;
-          if (whole.end - whole.since > nextAt - at)
-            stop = { ...stop, endsAfterSeconds: Math.ceil((nextAt - at) / 100) / 10 };
-        }
-        const { printed, since, end } = play(host, { stop, files: {}, names });
-        if (played.length === 0) {
-          endedAt += end - since;
-          if (command !== undefined && isTypo(host.cluster, printed)) return false;
-          const whole = host.begun && wholeEnd > end ? storyOf(host.begun.fork(), wholeEnd) : [];
-          const told = this.fromOwnStep(host.begun === undefined ? [] : storyOf(host.begun, end));
-          result = {
-            steps: told,
-            stopped: stoppedIn(host.cluster),
-            unfinished: whole.filter(({ ms }) => ms > end - since),
-            subjects: told[0]?.objects.filter((key) => has(before.cluster, key) && has(host.cluster, key)) ?? [],
-            output: printed.flatMap(({ text, isCommand }) => (isCommand ? [] : text)),
-            changesNothing: command !== undefined && !printed.some(({ hasWritten }) => hasWritten),
-            isRefused: printed.find(({ isCommand }) => !isCommand)?.isError,
-          };
-        }
-        played.push({ cluster: host.cluster, names });
-      }
-    } catch (error) {
-      if (error instanceof SetbackError) return false;
-      throw error;
-    }
-    Object.assign(this, { played, variables, endedAt });
+    const written: Stop = { name: 'x', prepare, ...withVariables(steps, this.generated, variables) };
+    const isFull = this.stops.length >= MOST_STOPS || JSON.stringify([this.stops, written]).length > MOST_CHARS;
+    if (isFull || mistakeInPart({ stops: [written] })) return false;
+    const [own, ...others] = this.played as [Played, ...Played[]];
+    const first = unlessStuck(() => this.tried(own, written, command, nextAt - at));
+    const played = first && unlessStuck(() => [first.played, ...others.map((one) => playedOn(one, first.stop))]);
+    if (first === undefined || played === undefined) return false;
+    Object.assign(this, { played, variables, endedAt: at + first.ms });
+    const { stop, result } = first;
     this.stops.push({
       prepare,
       let: stop.let,
@@ -216,6 +182,37 @@ class Drafter {
     });
     return true;
   }
+
+  /** Plays a stop with the run's own seed, and cuts it short where it takes more than `roomMs`. Undefined for a typo. */
+  private tried(before: Played, written: Stop, command: string | undefined, roomMs: number): Tried | undefined {
+    const host = remembering(stepHostOf(before.cluster.fork()));
+    const { names } = enter(host, { stop: written, files: {}, names: before.names });
+    const whole = roomMs < 1000 * MOST_WAIT_SECONDS ? rehearse(host, { stop: written, files: {}, names }) : undefined;
+    const isTooLong = whole !== undefined && whole.end - whole.since > roomMs;
+    const stop = isTooLong ? { ...written, endsAfterSeconds: Math.ceil(roomMs / 100) / 10 } : written;
+    const { printed, since, end } = play(host, { stop, files: {}, names });
+    const { cluster, begun } = host;
+    if (command !== undefined && isTypo(cluster, printed)) return undefined;
+    const later = begun && whole && whole.end > end ? storyOf(begun.fork(), whole.end) : [];
+    const steps = this.fromOwnStep(begun === undefined ? [] : storyOf(begun, end));
+    const result = {
+      steps,
+      stopped: stoppedIn(cluster),
+      unfinished: later.filter(({ ms }) => ms > end - since),
+      subjects: steps[0]?.objects.filter((key) => has(before.cluster, key) && has(cluster, key)) ?? [],
+      output: printed.flatMap(({ text, isCommand }) => (isCommand ? [] : text)),
+      changesNothing: command !== undefined && !printed.some(({ hasWritten }) => hasWritten),
+      isRefused: printed.find(({ isCommand }) => !isCommand)?.isError,
+    };
+    return { stop, played: { cluster, names }, result, ms: end - since };
+  }
+}
+
+function playedOn(before: Played, stop: Stop): Played {
+  const host = stepHostOf(before.cluster.fork());
+  const { names } = enter(host, { stop, files: {}, names: before.names });
+  play(host, { stop, files: {}, names });
+  return { cluster: host.cluster, names };
 }
 
 /** Keeps a copy of the cluster as it was when the last act had just begun. */

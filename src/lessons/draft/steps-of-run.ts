@@ -1,6 +1,7 @@
 /** Writes what somebody did at the keyboard as actions that need nobody there. */
 
 import { load } from 'js-yaml';
+import { type Fields, isFields } from '../../model/api/unvalidated.ts';
 import { namespaceFlagOf } from '../../model/protocol/command-line.ts';
 import { leavesNoTrace } from '../../model/protocol/ran-line.ts';
 import type { Step } from '../../model/steps/steps.ts';
@@ -74,15 +75,11 @@ function ofEdit(line: string, path: string, before: string, after: string): Step
   }
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-const hasFields = (value: unknown): value is Fields => Object.prototype.toString.call(value) === '[object Object]';
-
 function mergePatchOf(old: Fields, now: Fields): Fields {
   const changes = Object.keys({ ...old, ...now }).flatMap((key) => {
     const [was, is = null] = [old[key], now[key]];
     if (JSON.stringify(was ?? null) === JSON.stringify(is)) return [];
-    return [[key, hasFields(was) && hasFields(is) ? mergePatchOf(was, is) : is]];
+    return [[key, isFields(was) && isFields(is) ? mergePatchOf(was, is) : is]];
   });
   return Object.fromEntries(changes);
 }

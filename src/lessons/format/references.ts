@@ -10,8 +10,7 @@ export function refersTo(code: unknown, name: string): boolean {
 }
 
 /** Whether a stop's picture, conditions, commands or assumptions name an object. Its preparation does not count. */
-export const isAbout = ({ prepare: _, ...stop }: Stop, name: string): boolean =>
-  refersTo(
-    translated(stop, () => ''),
-    name,
-  );
+export function isAbout({ prepare: _, ...stop }: Stop, name: string): boolean {
+  const withoutSentences = translated(stop, () => '');
+  return refersTo(withoutSentences, name);
+}

@@ -11,7 +11,5 @@ export function filesAt({ stops, files = {} }: Lesson, index: number): Files {
       typeof step === 'object' && 'write' in step ? Object.keys(step.write) : [],
     );
   const edited = stops.slice(0, index).flatMap((stop) => [...editedIn(stop), ...writtenIn(stop)]);
-  return edited.length === 0
-    ? files
-    : Object.fromEntries(Object.entries(files).filter(([name]) => !edited.includes(name)));
+  return Object.fromEntries(Object.entries(files).filter(([name]) => !edited.includes(name)));
 }

@@ -1,20 +1,10 @@
 import type { Lesson, Stop } from './lesson.ts';
 
 /** A slide of bullets or of code and a plain question have none. */
-export const hasPicture = ({
-  bullets,
-  example,
-  view,
-  question,
-  writtenAnswer,
-  do: acts,
-  until,
-  tasks,
-  control,
-  goal,
-}: Stop): boolean =>
-  (bullets ?? question ?? writtenAnswer ?? (view ? undefined : example)) === undefined ||
-  (acts ?? until ?? tasks ?? control ?? goal) !== undefined;
+export function hasPicture(stop: Stop): boolean {
+  const words = stop.bullets ?? stop.question ?? stop.writtenAnswer ?? (stop.view ? undefined : stop.example);
+  return words === undefined || (stop.do ?? stop.until ?? stop.tasks ?? stop.control ?? stop.goal) !== undefined;
+}
 
 /** Whether the cluster plays out the answer to a stop's question. If not, it is plain multiple choice. */
 export const isPrediction = ({ question, do: acts, until, tasks, control }: Stop): boolean =>
@@ -24,10 +14,7 @@ export const isPrediction = ({ question, do: acts, until, tasks, control }: Stop
 export const isPlayed = (stop: Stop | undefined): boolean => (stop?.do ?? stop?.until) !== undefined;
 
 /** The first stop that has to be played on the way to this one. */
-export const firstNeededFor = ({ independentStops, stops }: Lesson, index: number): number =>
-  independentStops
-    ? Math.max(
-        0,
-        stops.findLastIndex(({ prepare }, i) => prepare && i <= index),
-      )
-    : 0;
+export function firstNeededFor({ independentStops, stops }: Lesson, index: number): number {
+  const prepared = stops.findLastIndex(({ prepare }, i) => prepare && i <= index);
+  return independentStops ? Math.max(0, prepared) : 0;
+}

@@ -37,12 +37,6 @@ export interface TaskMark {
 /** Whether the reader has tasks to do anywhere in a lesson. */
 export const isHandsOn = ({ stops }: Lesson): boolean => stops.some(({ tasks }) => tasks !== undefined);
 
-/** The points of the tasks that are done, and of all. */
-export function scoreOf(tasks: readonly Task[], marks: readonly TaskMark[]): { earned: number; possible: number } {
-  const sum = (some: readonly Task[]): number => some.reduce((all, { points = 1 }) => all + points, 0);
-  return { earned: sum(tasks.filter((_, i) => marks[i]?.isDone)), possible: sum(tasks) };
-}
-
 /** Whether the users' browser is shown at a stop: as it says, or as the last stop that said so. */
 export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
   stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;

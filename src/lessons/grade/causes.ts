@@ -1,9 +1,11 @@
 /** Why a student's Service does not answer, or their pods do not run. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import { whyContainerFails } from '../../model/pods/why-pod-waits.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { appsOf, endpointsOf, objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { pairsAt } from '../../runs/steps/fields.ts';
 import { testRequestsOf } from '../../runs/steps/probes.ts';
 import type { Cause } from '../format/calls.ts';
 import { isCountedBy } from '../review/subjects.ts';
@@ -45,10 +47,9 @@ function ofPods(cluster: SimulatedCluster, which: string, namespace?: string): C
   })[0];
 }
 
-function ofEndpoints(cluster: SimulatedCluster, { metadata: { name, namespace }, spec }: Service): Cause | undefined {
-  const detail = Object.entries(spec.selector ?? {})
-    .map((pair) => pair.join('='))
-    .join();
+function ofEndpoints(cluster: SimulatedCluster, service: Service): Cause | undefined {
+  const { name, namespace } = service.metadata;
+  const detail = pairsAt(service, 'spec.selector').join();
   if (detail === '' || endpointsOf(cluster, name, { namespace }).length > 0) return undefined;
   if (podsOf(cluster, detail, { namespace }).length === 0) return { why: 'selector', name, detail };
   return ofPods(cluster, detail, namespace) ?? { why: 'unready', name, detail };

@@ -45,17 +45,10 @@ export function checksOf(watch: Watch, conditions: Conditions, failure?: FailedA
         return { condition, field, wanted, isMet, count: Number(isMet), instead: textAt(seen, field), cause };
       });
     const isMet = watch.holds(condition);
-    return [
-      {
-        condition,
-        wanted,
-        isMet,
-        count: watch.count(condition),
-        instead:
-          isMet || condition.are === 'old' || condition.are === 'new' ? undefined : insteadOf(cluster, condition),
-        cause: isMet ? undefined : causeOf(cluster, watch.start, condition),
-      },
-    ];
+    const check = { condition, wanted, isMet, count: watch.count(condition) };
+    if (isMet) return [check];
+    const instead = condition.are === 'old' || condition.are === 'new' ? undefined : insteadOf(cluster, condition);
+    return [{ ...check, instead, cause: causeOf(cluster, watch.start, condition) }];
   });
 }
 
@@ -79,22 +72,14 @@ function insteadOf(
   if (objects === undefined) return undefined;
   const [kind = '', name] = objects.split('/');
   const all = objectsOf(cluster, kind, { namespace });
-  if (name !== undefined)
-    return objectsOf(cluster, objects, { namespace }).length > 0
-      ? undefined
-      : listOf(all.map(({ metadata }) => `${kind}/${metadata.name}`));
-  return listOf(
-    all.map(
-      (one) =>
-        `${one.metadata.name}${withFields(one)
-          .map((text) => ` (${text})`)
-          .join('')}`,
-    ),
-  );
+  if (name === undefined)
+    return listOf(all.map((one) => [one.metadata.name, ...withFields(one).map((text) => `(${text})`)].join(' ')));
+  const exists = all.some(({ metadata }) => metadata.name === name);
+  return exists ? undefined : listOf(all.map(({ metadata }) => `${kind}/${metadata.name}`));
 }
 
 function statusOf({ status }: Pod): string {
-  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True');
+  if (status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True')) return 'Ready';
   const waiting = status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason;
-  return isReady ? 'Ready' : (waiting ?? (status?.phase === 'Running' ? 'NotReady' : (status?.phase ?? 'Pending')));
+  return waiting ?? (status?.phase === 'Running' ? 'NotReady' : (status?.phase ?? 'Pending'));
 }

@@ -6,6 +6,7 @@
 import { type Act, createCluster, nearestTick, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stringsIn } from '../../model/api/unvalidated.ts';
 import { writeFileAct } from '../../model/laptop.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { possibleRulesOf, underRules } from '../../released/lessons/hand-ins.ts';
@@ -32,7 +33,7 @@ import { withoutSolutions } from '../homework/homework.ts';
 import { streakOf } from '../mark/goals.ts';
 import { exercisesOf, followInvariants, withFindingsOf } from '../mark/invariants.ts';
 import { tickTasks } from '../mark/tasks.ts';
-import { enter, play, unlessStuck } from '../play/stops.ts';
+import { enter, play } from '../play/stops.ts';
 import { checksOf } from './checks.ts';
 import { likeliestOf } from './disputes.ts';
 
@@ -308,14 +309,7 @@ function actOf(input: Exclude<StudentInput, { touch: Act }>, stop: Stop): Act | 
   if ('type' in input) return isText(input.type) ? { act: 'type', terminal, text: input.type } : undefined;
   if ('leaveEditor' in input)
     return { act: 'leaveEditor', terminal, ...(isText(input.leaveEditor) && { text: input.leaveEditor }) };
-  const isDownload = isText(input.download) && Number.isInteger(input.status);
-  return isDownload
-    ? {
-        act: 'download',
-        terminal,
-        status: input.status,
-        text: input.download,
-        ...(isText(input.url) && { url: input.url }),
-      }
-    : undefined;
+  const { download: text, status, url } = input;
+  if (!isText(text) || !Number.isInteger(status)) return undefined;
+  return { act: 'download', terminal, status, text, ...(isText(url) && { url }) };
 }

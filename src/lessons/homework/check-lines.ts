@@ -98,14 +98,13 @@ export function testOf(test: Where[string]): string {
 }
 
 /** Without solutions, it leaves out a cause that the student may be meant to find. */
-export const causesOf = (checks: readonly Check[], hasSolutions: boolean): string[] => [
-  ...new Set(
-    checks.flatMap(({ cause }) =>
-      cause && (hasSolutions || !cause.isOfExercise) ? TEXT.causes[cause.why](cause) : [],
-    ),
-  ),
-];
+export function causesOf(checks: readonly Check[], hasSolutions: boolean): string[] {
+  const causes = checks.flatMap(({ cause }) => cause ?? []).filter((cause) => hasSolutions || !cause.isOfExercise);
+  return [...new Set(causes.map((cause) => TEXT.causes[cause.why](cause)))];
+}
 
 /** Why a task is not done although every check is met. */
-export const reasonBeyond = (checks: readonly Check[], afterPrevious = false): string | undefined =>
-  checks.every(({ isMet }) => isMet) ? (afterPrevious ? TEXT.feedback.tooEarly : TEXT.feedback.missed) : undefined;
+export function reasonBeyond(checks: readonly Check[], afterPrevious = false): string | undefined {
+  if (checks.some(({ isMet }) => !isMet)) return undefined;
+  return afterPrevious ? TEXT.feedback.tooEarly : TEXT.feedback.missed;
+}

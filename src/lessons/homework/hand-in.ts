@@ -140,15 +140,8 @@ export function readHandIn(text: string): HandIn | { readonly problem: string; r
 
 const isTime = (ms: unknown): boolean => typeof ms === 'number' && ms >= 0 && Number.isFinite(ms);
 
-function damagedField({
-  rules = MARKING_RULES,
-  of,
-  seed,
-  stops,
-  earlier,
-  written,
-  versions = [],
-}: HandIn): string | undefined {
+function damagedField(file: HandIn): string | undefined {
+  const { rules = MARKING_RULES, of, seed, stops, earlier, written, versions = [] } = file;
   if (rules !== MARKING_RULES) return 'rules';
   if (![of?.title, of?.stops, of?.setup].every((one) => typeof one === 'string')) return 'of';
   if (!Number.isSafeInteger(seed)) return 'seed';

@@ -4,12 +4,12 @@ import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../.
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
 import { type Condition, isTriedInCopy } from '../../model/steps/conditions.ts';
-import { SetbackError } from '../../model/steps/setback.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
 import { valuesAt } from '../../runs/steps/fields.ts';
-import { Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
+import { performerInCopy, type StepHost } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Exercise } from '../format/exercises.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
@@ -101,21 +101,15 @@ function tryReplacing(watch: Watch, conditions: readonly Condition[], repair: Re
   }
 }
 
-/** The same trial for the author's solution. Undefined if that does not work in this cluster. */
-function trySolution(start: SimulatedCluster, repair: Repair): Trial | undefined {
-  const { exercise, earlier = [], files = {}, isGoal = false } = repair;
-  const copy = start.fork();
-  const performer = new Performer(stepHostOf(copy), files, new Watch(copy, start));
+/** The same trial for the author's solution. It throws a `SetbackError` if that does not work in this cluster. */
+function trySolution(start: SimulatedCluster, repair: Repair): Trial {
+  const { exercise, earlier = [], files, isGoal = false } = repair;
+  const performer = performerInCopy(start, start, files);
   performer.keepsFiles = true;
   const lasting = lastingConditionsOf(exercise, isGoal);
-  try {
-    for (const one of [...earlier, exercise]) {
-      performer.inTurn(one.solution, 'solution');
-      performer.until([...conditionsOf(one), ...(isGoal ? lasting : [])], 'until');
-    }
-  } catch (error) {
-    if (error instanceof SetbackError) return undefined;
-    throw error;
+  for (const one of [...earlier, exercise]) {
+    performer.inTurn(one.solution, 'solution');
+    performer.until([...conditionsOf(one), ...(isGoal ? lasting : [])], 'until');
   }
   return tryReplacing(performer.watch, lasting, repair);
 }
@@ -123,7 +117,7 @@ function trySolution(start: SimulatedCluster, repair: Repair): Trial | undefined
 function trialOfSolution(watch: Watch, repair: Repair): Trial | undefined {
   const key = keyOf(watch, repair.exercise);
   const known = solutions.get(watch.start) ?? new Map<string, Trial | undefined>();
-  const trial = known.has(key) ? known.get(key) : trySolution(watch.start, repair);
+  const trial = known.has(key) ? known.get(key) : unlessStuck(() => trySolution(watch.start, repair));
   stopIfPartMissed();
   solutions.set(watch.start, known.set(key, trial));
   return trial;

@@ -9,7 +9,7 @@ import type { StopData } from '../format/calls.ts';
 import { variablesOf } from '../format/variation.ts';
 import { enter } from '../play/stops.ts';
 import { clusterFor } from '../prove/proof.ts';
-import { playAttempt } from './attempts.ts';
+import { playAttempt } from './test-attempt.ts';
 
 type Answer = readonly [what: string, outcome: string, ...commands: string[]];
 

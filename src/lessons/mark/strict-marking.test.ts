@@ -15,10 +15,10 @@ import { lessonOf } from '../homework/test-example.ts';
 import { enter } from '../play/stops.ts';
 import { reportOn, reportOnGoal } from '../play/task-calls.ts';
 import { clusterFor } from '../prove/proof.ts';
-import { playAttempt } from './attempts.ts';
 import { judgeExam } from './exams.ts';
 import { streakOf } from './goals.ts';
 import { solveTasks } from './tasks.ts';
+import { playAttempt } from './test-attempt.ts';
 
 type Entered = readonly [SimulatedCluster, StopData];
 

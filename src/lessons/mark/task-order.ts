@@ -2,7 +2,7 @@
 
 import { type Condition, isTriedInCopy, leavesOf } from '../../model/steps/conditions.ts';
 import { podsOf } from '../../runs/steps/counting.ts';
-import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { performerInCopy } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { hashOf } from '../format/variation.ts';
@@ -40,9 +40,8 @@ export function isEarly(watch: Watch, task: Task, previous: Task): boolean {
   if (cluster.now <= (excused.get(cluster) ?? -1) || !watch.holds(signs)) return false;
   // A task that puts something back holds from the start.
   if (new Watch(start).holds(signs)) return false;
-  const copy = cluster.fork();
-  const ahead = new Watch(copy, start);
-  const isUnderWay = new Performer(stepHostOf(copy), {}, ahead).pass(UNDER_WAY_MS, () => ahead.holds(previous.until));
-  if (isUnderWay) excused.set(cluster, copy.now);
+  const ahead = performerInCopy(cluster, start);
+  const isUnderWay = ahead.waitFor(previous.until, UNDER_WAY_MS);
+  if (isUnderWay) excused.set(cluster, ahead.watch.cluster.now);
   return !isUnderWay;
 }

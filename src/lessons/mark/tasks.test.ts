@@ -8,7 +8,6 @@ import { outputSince } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Stop } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
-import { scoreOf } from '../format/tasks.ts';
 import { lessonOf } from '../homework/test-example.ts';
 import { enter } from '../play/stops.ts';
 import { flawsOf } from '../prove/proof.ts';
@@ -64,7 +63,7 @@ it('marks tasks however they were done, keeps them done, and picks the hint that
   // The error counts for more than the hint about the object that was stored before.
   expect(mistakeOf('s/ data/ dta/')).toBe('field');
   const blue = after(`kubectl patch configmap look -p '{"data":{"colour":"blue"}}'`);
-  expect(scoreOf(tasks, blue)).toEqual({ earned: 3, possible: 4 });
+  expect(tasks.map((task, i) => (blue[i]?.isDone ? task.points : 0))).toEqual([3, 0]);
   expect(after('kubectl delete configmap look', blue)).toEqual([{ isDone: true }, { isDone: true }]);
 });
 

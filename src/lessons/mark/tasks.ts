@@ -3,7 +3,7 @@ import { SetbackError } from '../../model/steps/setback.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { COMMON_MISTAKES, type CommonMistake } from '../../model/text/common-mistakes.ts';
 import { inKeyOrder } from '../../runs/steps/own-objects.ts';
-import { APART_MS, PATIENCE_MS, Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
+import { APART_MS, PATIENCE_MS, Performer, performerInCopy, type StepHost } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
@@ -22,12 +22,10 @@ const LEFT_ALONE_MS = 60_000;
  */
 export function tickTasks(watch: Watch, tasks: readonly Task[], before: readonly TaskMark[] = []): TaskMark[] {
   const marks: TaskMark[] = [];
-  for (const [i, task] of tasks.entries())
-    marks.push(
-      before[i]?.isDone
-        ? { isDone: true }
-        : tickOf(watch, task, tasks.slice(0, i), isOpen(task, marks[i - 1]), before[i]),
-    );
+  for (const [i, task] of tasks.entries()) {
+    if (before[i]?.isDone) marks.push({ isDone: true });
+    else marks.push(tickOf(watch, task, tasks.slice(0, i), isOpen(task, marks[i - 1]), before[i]));
+  }
   return marks;
 }
 
@@ -137,7 +135,7 @@ export function solveTasks(
 /** What is wrong with the tasks of a stop that was just entered. Afterwards they are solved in the host's cluster. */
 export function flawsOfTasks(host: StepHost, { stop, names }: StopData, onNextTask: () => void): [string, string][] {
   const tasks = filled(stop.tasks ?? [], names);
-  const idle = new Performer(stepHostOf(host.cluster.fork()), {});
+  const idle = performerInCopy(host.cluster);
   let early = -1;
   idle.pass(LEFT_ALONE_MS, () => {
     early = tickTasks(idle.watch, tasks).findIndex(({ isDone }) => isDone);

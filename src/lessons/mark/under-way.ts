@@ -1,8 +1,8 @@
 /** Finds out whether the reader has done enough for a task, while the cluster is still at work on it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { performerInCopy } from '../../runs/steps/performer.ts';
 import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
-import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 
 const LOOKS_AHEAD_MS = 35_000;
@@ -31,10 +31,9 @@ export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, {
   if (!hasActed || isOnlyTyped) return false;
   const about = JSON.stringify([start.now, until, lines, faultsIn(cluster)]);
   if (forecast?.about !== about) {
-    const copy = cluster.fork();
-    const watch = new Watch(copy, start);
-    const isDone = new Performer(stepHostOf(copy), {}, watch).pass(LOOKS_AHEAD_MS, () => watch.holds(until));
-    const doneBy = isDone && copy.now - cluster.now >= soonMs ? cluster.now + LOOKS_AHEAD_MS : undefined;
+    const ahead = performerInCopy(cluster, start);
+    const isSlow = ahead.waitFor(until, LOOKS_AHEAD_MS) && ahead.watch.cluster.now - cluster.now >= soonMs;
+    const doneBy = isSlow ? cluster.now + LOOKS_AHEAD_MS : undefined;
     forecast = { since: start.now, about, doneBy };
     forecasts.set(cluster, forecast);
   }

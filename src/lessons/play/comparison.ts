@@ -1,6 +1,6 @@
 /** Tells the page where the reader's cluster has left a lesson's script. It never changes the cluster. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { Conditions } from '../../model/steps/conditions.ts';
 import { filled } from '../../model/steps/steps.ts';
 import type { History } from '../../runs/history/history.ts';
@@ -9,6 +9,7 @@ import { Watch } from '../../runs/steps/watch.ts';
 import type { Comparison, ComparisonQuestion, Difference, StopPlace } from '../format/comparison.ts';
 import type { Stop } from '../format/lesson.ts';
 import { differencesOf, type Moment } from './differences.ts';
+import { latest } from './latest.ts';
 import { observe } from './observations.ts';
 import { madeSince } from './replacements.ts';
 import { once, ScriptedStop } from './script.ts';
@@ -103,19 +104,6 @@ class StopComparison {
     copy.advance(LASTING_MS);
     return new Watch(copy, this.script.start).holds(answer);
   });
-}
-
-/** Keeps one value for each run, for as long as its key stays the same. */
-function latest<Value>(): (history: History, key: unknown, make: () => Value) => Value {
-  const kept = new WeakMap<History, { readonly key: string; readonly value: Value }>();
-  return (history, parts, make) => {
-    const known = kept.get(history);
-    const key = JSON.stringify(parts);
-    const value = known?.key === key ? known.value : make();
-    stopIfPartMissed();
-    kept.set(history, { key, value });
-    return value;
-  };
 }
 
 const keptScript = latest<ScriptedStop>();

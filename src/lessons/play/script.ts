@@ -2,6 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { PATIENCE_MS, Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
@@ -11,7 +12,7 @@ import { filesAt } from '../format/stop-files.ts';
 import { streakOf } from '../mark/goals.ts';
 import { solveTasks } from '../mark/tasks.ts';
 import { solvedFrom } from './solved-stages.ts';
-import { enter, play, unlessStuck } from './stops.ts';
+import { enter, play } from './stops.ts';
 
 const READING_MS = 60_000;
 const LOOK_EVERY_MS = 3_000;

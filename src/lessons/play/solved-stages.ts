@@ -3,12 +3,12 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import { ownObjectsOf } from '../../runs/steps/own-objects.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { solveTasks } from '../mark/tasks.ts';
-import { unlessStuck } from './stops.ts';
 
 type Stages = readonly ReadonlyMap<string, KubernetesObject>[];
 

@@ -1,6 +1,6 @@
 import { Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
-import { SetbackError } from '../../model/steps/setback.ts';
-import { type Finding, filled, type Names } from '../../model/steps/steps.ts';
+import { SetbackError, unlessStuck } from '../../model/steps/setback.ts';
+import { type Finding, filled, isWait, type Names } from '../../model/steps/steps.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import { APART_MS, PATIENCE_MS, Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
@@ -29,8 +29,7 @@ export function enter(host: StepHost, { stop, files, names: known }: StopData): 
     const performer = new Performer(host, filled(files, names));
     performer.pass(APART_MS);
     performer.inTurn(filled(stop.prepare, names), 'prepare', true);
-    const last = stop.prepare.at(-1);
-    if (!(typeof last === 'object' && 'wait' in last)) performer.untilQuiet();
+    if (!isWait(stop.prepare.at(-1))) performer.untilQuiet();
   }
   if (stop.exam !== undefined) {
     const performer = new Performer(host, filled(files, names));
@@ -114,12 +113,6 @@ export function play(host: StepHost, stopData: StopData): StopRun {
 export const rehearse = ({ cluster }: StepHost, stopData: StopData): StopRun =>
   play(stepHostOf(cluster.fork()), stopData);
 
-/** Only if a stop ends in a copy are its acts begun in the cluster itself. */
-export function begin(host: StepHost, stopData: StopData, stopRun = rehearse(host, stopData)): StopRun {
-  begun(host, stopData);
-  return stopRun;
-}
-
 /** Who does a stop's `do`. A file that the reader can have changed by then is used as it is. */
 export function performerOf(host: StepHost, { stop, files, names }: StopData): Performer {
   const own = Object.entries(files).filter(([name]) => !editedIn(stop).includes(name));
@@ -140,14 +133,4 @@ export function stopRunOf(watch: Watch, { question }: Stop): StopRun {
   const happened =
     question?.answers.map(({ happens, right = false }) => (happens ? watch.holds(happens) : right)) ?? [];
   return { since: watch.since, end: watch.cluster.now, printed: watch.printed, happened };
-}
-
-/** Undefined where the lesson cannot go on. */
-export function unlessStuck<T>(go: () => T): T | undefined {
-  try {
-    return go();
-  } catch (error) {
-    if (error instanceof SetbackError) return undefined;
-    throw error;
-  }
 }

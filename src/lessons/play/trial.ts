@@ -26,18 +26,10 @@ export function attempt(original: SimulatedCluster, stopData: StopData, value: n
   else performer.pass(control.seconds * 1000);
   const made = podsOf(cluster, 'all', { are: 'new' }, old).map(({ metadata }) => metadata.name ?? '');
   const stopRun = stopRunOf(performer.watch, stop);
-  return {
-    ...stopRun,
-    ...sceneOf(cluster),
-    made,
-    decision: cluster.schedulingDecision('default', made[0] ?? ''),
-    requests:
-      cluster
-        .users()
-        .at(-1)
-        ?.seconds.filter(({ at }) => at + 1000 > stopRun.since) ?? [],
-    readings,
-  };
+  const decision = cluster.schedulingDecision('default', made[0] ?? '');
+  const seconds = cluster.users().at(-1)?.seconds ?? [];
+  const requests = seconds.filter(({ at }) => at + 1000 > stopRun.since);
+  return { ...stopRun, ...sceneOf(cluster), made, decision, requests, readings };
 }
 
 /** Lists that take in every change of the readings from now on. */

@@ -8,8 +8,7 @@ import type { ExamMarks } from '../format/exam.ts';
 import { variablesOf } from '../format/variation.ts';
 import { markExam } from '../mark/exams.ts';
 import { followInvariants } from '../mark/invariants.ts';
-
-type Flaw = readonly [path: string, what: string];
+import type { Flaw } from './flaw.ts';
 
 export function flawsOfExam(host: StepHost, stopData: StopData): Flaw[] {
   const { cluster } = host;
@@ -29,11 +28,8 @@ export function flawsOfExam(host: StepHost, stopData: StopData): Flaw[] {
     const marks = tasks.map(({ checks }, other) =>
       left.includes(other) ? checks.map(({ until }) => watch.holds(until)) : [],
     );
-    const given = checksWhere(
-      marks,
-      true,
-      `The solution of "${tasks[i]?.title}" earns this too. Keep the tasks apart.`,
-    );
+    const what = `The solution of "${tasks[i]?.title}" earns this too. Keep the tasks apart.`;
+    const given = checksWhere(marks, true, what);
     if (given.length > 0) return given;
   }
   return checksWhere(

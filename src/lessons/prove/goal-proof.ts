@@ -1,4 +1,5 @@
 /** Proves a goal: it is not met by itself or by a wrong fix, its cause can be seen, and its solution meets it. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
 import { PATIENCE_MS, Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
@@ -8,12 +9,11 @@ import type { Goal } from '../format/lesson.ts';
 import { outputOfSymptom, outputsOfCause, streakOf } from '../mark/goals.ts';
 import { followInvariants } from '../mark/invariants.ts';
 import { reasonOf } from '../mark/tasks.ts';
+import type { Flaw } from './flaw.ts';
 
 /** A broken cluster has to stay broken for so long when nobody helps, or after a wrong fix. */
 const LEFT_ALONE_MS = 60_000;
 const LOOK_EVERY_MS = 3_000;
-
-type Flaw = readonly [path: string, what: string];
 
 export function flawsOfGoal(host: StepHost, stopData: StopData): Flaw[] {
   const goal = filled(stopData.stop.goal as Goal, stopData.names);
@@ -70,13 +70,10 @@ function whyRequestsFail(cluster: SimulatedCluster): string | undefined {
   if (failure === undefined)
     return `Requests to ${to} still fail${status === undefined ? '' : ` with status ${status}`}.`;
   const { because, ...details } = failure;
-  const reason =
-    because === 'rejected' && 'service' in details
-      ? 'the Service has no ready endpoints'
-      : because.replaceAll('-', ' ');
-  return `Requests to ${to} still fail: ${reason} (${Object.entries(details)
-    .map((pair) => pair.join(' '))
-    .join(', ')}).`;
+  const hasNoEndpoints = because === 'rejected' && 'service' in details;
+  const reason = hasNoEndpoints ? 'the Service has no ready endpoints' : because.replaceAll('-', ' ');
+  const facts = Object.entries(details).map((pair) => pair.join(' '));
+  return `Requests to ${to} still fail: ${reason} (${facts.join(', ')}).`;
 }
 
 function ofCause(broken: SimulatedCluster, stopData: StopData, { cause }: Goal): Flaw[] {

@@ -2,13 +2,12 @@
 
 import { failingOf, meanWaitOf, sumOfPoints } from '../../model/pictures/load.ts';
 import type { Conditions } from '../../model/steps/conditions.ts';
-import { Performer, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
+import { Performer, performerInCopy, type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
 import type { StopData, StopRun } from '../format/calls.ts';
 import type { OutageRun } from '../format/outage.ts';
 import { applyFix, follow, outageOf, trigger } from '../play/outages.ts';
-
-type Flaw = readonly [path: string, what: string];
+import type { Flaw } from './flaw.ts';
 
 const LEFT_ALONE_MS = 30_000;
 /** The page looks at least this often, so a link that holds for less might not be seen. */
@@ -36,7 +35,7 @@ function whyUnmet(watch: Watch, conditions: Conditions | undefined): string {
 export function flawsOfOutage(host: StepHost, stopData: StopData, hear: (stopRun: StopRun) => void): Flaw[] {
   const { chain, fixes, also } = outageOf(stopData);
   const start = host.cluster.fork();
-  const idle = new Performer(stepHostOf(start.fork()), {});
+  const idle = performerInCopy(start);
   const early = (): number => chain.findIndex(({ when }) => idle.watch.holds(when));
   if (idle.pass(LEFT_ALONE_MS, () => early() >= 0))
     return [

@@ -1,8 +1,9 @@
-import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
+import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { type Setback, SetbackError } from '../../model/steps/setback.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
-import { withCost, withoutCost } from '../../model/work.ts';
+import { withoutCost } from '../../model/work.ts';
+import { freshCluster } from '../../runs/steps/fresh-cluster.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData, StopRun } from '../format/calls.ts';
@@ -13,6 +14,7 @@ import { flawsOfTasks } from '../mark/tasks.ts';
 import { enter, play, stopRunOf } from '../play/stops.ts';
 import { attempt } from '../play/trial.ts';
 import { flawsOfExam } from './exam-proof.ts';
+import type { Flaw } from './flaw.ts';
 import { flawsOfGoal } from './goal-proof.ts';
 import { flawsOfOutage } from './outage-proof.ts';
 import { checkSentences } from './sentence-proof.ts';
@@ -36,11 +38,6 @@ export interface StopObserver {
   onEnd?(): void;
 }
 
-/** What is wrong at a field of a lesson, such as `stops[2].until`, and what to change. */
-export type Flaw = readonly [path: string, what: string];
-
-/** Lessons that begin alike begin with copies of one cluster. */
-const fresh = new Map<string, { readonly result: SimulatedCluster; countAgain(): void }>();
 const KEPT_FRESH = 12;
 
 /** Plays a lesson without a page, and says what is wrong: a stop that never comes, an answer that is not as it says. */
@@ -54,13 +51,7 @@ export const listening = (hear: Listener): Observer => ({
 /** The cluster in which a lesson begins. */
 export function clusterFor(lesson: Lesson, seed = lesson.cluster?.seed ?? 1): SimulatedCluster {
   loadAllParts();
-  const options = { ...lesson.cluster, seed };
-  const known = fresh.get(JSON.stringify(options));
-  known?.countAgain();
-  const first = known ?? withCost(() => createCluster(options));
-  if (fresh.size >= KEPT_FRESH) fresh.clear();
-  fresh.set(JSON.stringify(options), first);
-  return first.result.fork();
+  return freshCluster({ ...lesson.cluster, seed }, KEPT_FRESH);
 }
 
 /** As `flawsOf`, in a cluster from `clusterFor`. What observers find means something only if there are no flaws. */

@@ -40,6 +40,12 @@ export function readLesson(text: string, examples: Files = {}): Read {
   return { mistakes: mistakesIn(document, complaints) };
 }
 
+/** What is wrong with some fields of a lesson, if anything. */
+export function mistakeInPart(part: object): string | undefined {
+  const read = readLesson(JSON.stringify({ lesson: 2, title: '-', stops: [{ name: '-' }], ...part }));
+  return 'mistakes' in read ? read.mistakes[0]?.what : undefined;
+}
+
 const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, message, what: message }] });
 
 function withExamples(lesson: Lesson, examples: Files): Lesson {

@@ -3,10 +3,10 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type Condition, pathsIn } from '../../model/steps/conditions.ts';
-import { SetbackError } from '../../model/steps/setback.ts';
-import { filled, type Step } from '../../model/steps/steps.ts';
+import { SetbackError, unlessStuck } from '../../model/steps/setback.ts';
+import { filled, isWait, type Step } from '../../model/steps/steps.ts';
 import { hasFields, valuesAt } from '../../runs/steps/fields.ts';
-import { PATIENCE_MS, Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { PATIENCE_MS, Performer, performerInCopy, stepHostOf } from '../../runs/steps/performer.ts';
 import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
@@ -16,7 +16,6 @@ import { markExam } from '../mark/exams.ts';
 import { streakOf } from '../mark/goals.ts';
 import { exercisesOf, followInvariants } from '../mark/invariants.ts';
 import { tickTasks } from '../mark/tasks.ts';
-import { unlessStuck } from '../play/stops.ts';
 
 export const MINUTE_MS = 60_000;
 /** By then a change has reached the rules of every node. */
@@ -40,17 +39,16 @@ export function perform(performer: Performer, steps: readonly Step[], ms = PATIE
 }
 
 export function copyAfter(steps: readonly Step[], cluster: SimulatedCluster, ms = SPREADS_MS): SimulatedCluster {
-  const copy = cluster.fork();
-  const performer = new Performer(stepHostOf(copy), {});
+  const performer = performerInCopy(cluster);
   perform(performer, steps);
   unlessStuck(() => performer.pass(ms));
-  return copy;
+  return performer.watch.cluster;
 }
 
 /** Those of the steps that change something, when they are done in turn. What follows a step that is stuck may do so. */
 export function changingSteps(steps: readonly Step[], cluster: SimulatedCluster): Step[] {
-  const copy = cluster.fork();
-  const performer = new Performer(stepHostOf(copy), {});
+  const performer = performerInCopy(cluster);
+  const copy = performer.watch.cluster;
   let isStuck = false;
   return steps.filter((step) => {
     const lengths = terminalLengths(copy);
@@ -67,8 +65,7 @@ function changesSomething(step: Exclude<Step, string>, cluster: SimulatedCluster
   return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
 }
 
-export const withoutWaits = (steps: readonly Step[]): Step[] =>
-  steps.filter((step) => typeof step === 'string' || !('wait' in step));
+export const withoutWaits = (steps: readonly Step[]): Step[] => steps.filter((step) => !isWait(step));
 
 export interface Setting {
   /** Where the attempt begins. */
@@ -115,8 +112,7 @@ export function passedTasks(
   steps: readonly Step[],
   { cluster, start, earlier = [], patienceMs, isHasty }: Setting,
 ): SimulatedCluster | undefined {
-  const copy = cluster.fork();
-  const performer = new Performer(stepHostOf(copy), {}, new Watch(copy, start));
+  const performer = performerInCopy(cluster, start);
   const tasks = [...earlier, ...open];
   followInvariants(performer.watch, open);
   let marks = earlier.map((): TaskMark => ({ isDone: true }));
@@ -126,15 +122,12 @@ export function passedTasks(
     marks = tickTasks(performer.watch, tasks, marks);
   };
   if (perform(performer, steps, patienceMs)) {
-    const isHopeless = hopelessness(
-      performer.watch,
-      tasks.flatMap(({ until }, i) => (marks[i]?.isDone ? [] : until)),
-    );
-    unlessStuck(() =>
-      performer.pass(patienceMs ?? MINUTE_MS, () => areDone() || hasFailed() || (isHasty === true && isHopeless())),
-    );
+    const unmet = tasks.flatMap(({ until }, i) => (marks[i]?.isDone ? [] : until));
+    const isHopeless = hopelessness(performer.watch, unmet);
+    const isOver = (): boolean => areDone() || hasFailed() || (isHasty === true && isHopeless());
+    unlessStuck(() => performer.pass(patienceMs ?? MINUTE_MS, isOver));
   }
-  return areDone() ? copy : undefined;
+  return areDone() ? performer.watch.cluster : undefined;
 }
 
 export function passedGoal(
@@ -142,8 +135,8 @@ export function passedGoal(
   steps: readonly Step[],
   { cluster, start, patienceMs = PATIENCE_MS, isHasty }: Setting,
 ): SimulatedCluster | undefined {
-  const copy = cluster.fork();
-  const performer = new Performer(stepHostOf(copy), {});
+  const performer = performerInCopy(cluster);
+  const copy = performer.watch.cluster;
   followInvariants(new Watch(copy, start), exercisesOf(stopData));
   if (!perform(performer, steps, patienceMs)) return undefined;
   const { until = [], also = [], seconds = GOAL_SECONDS } = filled(stopData.stop.goal as Goal, stopData.names);

@@ -5,12 +5,11 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Scalar } from '../../model/steps/conditions.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { objectsOf } from '../../runs/steps/counting.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import type { Task } from '../format/lesson.ts';
 import { textsOf } from './subjects.ts';
 import { AT_LEAST, mentions } from './wording.ts';
-import { KINDS, ownObjects, targetOf, type WrongWay } from './wrong-work.ts';
+import { KINDS, objectIn, ownObjects, targetOf, type WrongWay } from './wrong-work.ts';
 
 export interface Field {
   /** As in a JSON patch. */
@@ -64,7 +63,7 @@ export function omissionsIn(
     conditions.some(({ objects, where = {} }) => objects === which.objects && path in where);
   return ownObjects(solved, KINDS)
     .flatMap(({ object, which }) => {
-      const [old] = objectsOf(before, which.objects ?? '', which);
+      const old = objectIn(before, which);
       if (old === undefined && sought.length === 0) return [];
       return changesIn(object, old)
         .filter((field) => isAsked(field) && field.value !== object.metadata.name && !isChecked(which, field))

@@ -4,11 +4,19 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, FieldTest, Scalar } from '../../model/steps/conditions.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { objectsOf } from '../../runs/steps/counting.ts';
 import type { Task } from '../format/lesson.ts';
 import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';
 import { AT_LEAST, mentions } from './wording.ts';
-import { otherImage, ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay, withTexts } from './wrong-work.ts';
+import {
+  objectIn,
+  otherImage,
+  ownObjects,
+  podsOfWorkload,
+  targetOf,
+  WORKLOADS,
+  type WrongWay,
+  withTexts,
+} from './wrong-work.ts';
 
 const TEMPLATE = 'spec.template.';
 const ROLLOUT = 'sleep 60';
@@ -36,7 +44,7 @@ function demandOn({ path, value }: Field, text: string): Demand | undefined {
 export function podChangesIn({ text, solution }: Task, before: SimulatedCluster, solved: SimulatedCluster): WrongWay[] {
   return ownObjects(solved, WORKLOADS)
     .flatMap(({ object, which }) => {
-      const [old] = objectsOf(before, which.objects ?? '', which);
+      const old = objectIn(before, which);
       if (old === undefined) return pausedWhenNew({ text, solution }, object, which);
       const pods = podsOfWorkload(object);
       const pause = sh`kubectl rollout pause ${targetOf(which)}`;

@@ -1,13 +1,14 @@
 /** What a solution has changed in a cluster, and which of it an attempt has left undone. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Scalar } from '../../model/steps/conditions.ts';
-import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import { changesIn } from './changed-fields.ts';
-import { ownObjects, podsOfWorkload, WORKLOADS } from './wrong-work.ts';
+import { objectIn, ownObjects, podsOfWorkload, WORKLOADS } from './wrong-work.ts';
 
 /** An object as the solution leaves it, and as it was. */
 export interface Versions {
@@ -30,7 +31,7 @@ export const versionsIn = (before: SimulatedCluster, solved: SimulatedCluster, k
   ownObjects(solved, kinds)
     // Helm's record of a release contains the time.
     .filter(({ object }) => object.metadata.labels?.owner !== 'helm')
-    .map((one) => ({ ...one, old: objectsOf(before, one.which.objects ?? '', one.which)[0] }));
+    .map((one) => ({ ...one, old: objectIn(before, one.which) }));
 
 export function podsIn(cluster: SimulatedCluster, workload: KubernetesObject, are?: Condition['are']): Pod[] {
   const { pods, namespace } = podsOfWorkload(workload);

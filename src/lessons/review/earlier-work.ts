@@ -3,12 +3,12 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Conditions } from '../../model/steps/conditions.ts';
-import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { podsOf } from '../../runs/steps/counting.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Stop, Task } from '../format/lesson.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
 import { mentions, NAMES_STEP } from './wording.ts';
-import { ownObjects, WORKLOADS } from './wrong-work.ts';
+import { objectIn, ownObjects, WORKLOADS } from './wrong-work.ts';
 
 const KINDS = [...WORKLOADS, 'Service', 'Pod'];
 
@@ -44,8 +44,7 @@ export function missingWorkIn(
   const others = ['Namespace', 'ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount', 'Role', 'CronJob'];
   return ownObjects(diligent, [...KINDS, ...others]).find(
     ({ object, which }) =>
-      objectsOf(lazy, which.objects ?? '', which).length === 0 &&
-      (isUsedBy(steps, object) || work.some(({ until = [] }) => isCountedBy(until, object))),
+      !objectIn(lazy, which) && (isUsedBy(steps, object) || work.some(({ until = [] }) => isCountedBy(until, object))),
   )?.which.objects;
 }
 
@@ -56,10 +55,8 @@ export function workloadsFor(
   { cluster, start, lazy }: Readonly<Record<'cluster' | 'start' | 'lazy', SimulatedCluster>>,
 ): KubernetesObject[] {
   const all = ownObjects(cluster, WORKLOADS);
-  const has = (one: SimulatedCluster, which: Condition): boolean =>
-    objectsOf(one, which.objects ?? '', which).length > 0;
   const named = all.filter(({ object }) => isNamedIn(`${intro} ${text}`, object) || isCountedBy(until, object));
-  const near = all.filter(({ which }) => has(lazy, which) || !has(start, which));
+  const near = all.filter(({ which }) => objectIn(lazy, which) || !objectIn(start, which));
   return (named.length > 0 ? named : near).map(({ object }) => object);
 }
 

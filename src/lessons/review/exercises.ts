@@ -2,12 +2,13 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import type { Doubt, StopData } from '../format/calls.ts';
 import type { Exam, Goal, Task } from '../format/lesson.ts';
 import { filesOfSteps } from '../format/named-files.ts';
-import { enter, unlessStuck } from '../play/stops.ts';
+import { enter } from '../play/stops.ts';
 import {
   changingSteps,
   copyAfter,
@@ -39,18 +40,9 @@ export function additionsFor(fixes: readonly PassedFix[], { names, soFar }: Test
     const value = name === 'always' ? [{ holds: merged, broken: '…' }] : merged;
     return merged.length > 0 ? [`${name}: ${inFlowStyle(value)}`] : [];
   };
-  return [
-    ...(field
-      ? lineOf(
-          field,
-          fixes.flatMap(({ until }) => until),
-        )
-      : []),
-    ...lineOf(
-      'always',
-      fixes.flatMap(({ always }) => always ?? []),
-    ),
-  ];
+  const atEnd = fixes.flatMap(({ until }) => until);
+  const throughout = fixes.flatMap(({ always }) => always ?? []);
+  return [...(field ? lineOf(field, atEnd) : []), ...lineOf('always', throughout)];
 }
 
 const doubtsOf = (fixes: readonly PassedFix[], at: Pick<Found, 'path' | 'about' | 'additions' | 'tighter'>): Found[] =>
@@ -128,27 +120,22 @@ export function wrongFixesOfExam(tested: TestedStop, unprepared: SimulatedCluste
 export function wrongOrderOfTasks(tested: TestedStop, index: number, setting: Setting): Found[] {
   const { cluster } = setting;
   const pair = filled(tested.stop.tasks ?? [], tested.names).slice(index, index + 2);
-  const changing =
-    pair.length < 2
-      ? []
-      : changingSteps(
-          pair.flatMap(({ solution }) => solution),
-          cluster,
-        );
+  if (pair.length < 2) return [];
+  const solutions = pair.flatMap(({ solution }) => solution);
+  const changing = changingSteps(solutions, cluster);
   const [first, second] = pair.filter(({ solution }) => solution.some((step) => changing.includes(step)));
   if (first === undefined || second === undefined) return [];
   const pause = `sleep ${SPARE_MS / 1000}`;
   const right = [...first.solution, pause, ...second.solution];
   const steps = withoutWaits([...second.solution, pause, ...first.solution]);
-  const wrong = passedTasks(pair, steps, { ...setting, patienceMs: MINUTE_MS, isHasty: true });
+  const passed = (some: readonly Step[]): SimulatedCluster | undefined =>
+    passedTasks(pair, some, { ...setting, patienceMs: MINUTE_MS, isHasty: true });
+  const wrong = passed(steps);
   const always = wrong && harmOf(right, steps, cluster);
   const other = wrong && otherResultIn(cluster, copyAfter(right, cluster), copyAfter([], wrong));
   const differs = wrong !== undefined && Boolean(always ?? other ?? isPutToTest(first.solution, second.solution));
   // Where the second solution does both tasks in their order, whatever follows it is no part of the attempt.
-  const doesBoth = (): boolean =>
-    passedTasks(pair, withoutWaits(second.solution), { ...setting, patienceMs: MINUTE_MS, isHasty: true }) !==
-    undefined;
-  const isWrong = differs && !(second.afterPrevious && doesBoth());
+  const isWrong = differs && !(second.afterPrevious && passed(withoutWaits(second.solution)));
   tested.tally('order', isWrong);
   if (!isWrong) return [];
   const work = { what: 'reordered', right: '', wrong: '', commands: commandsOf(steps) } as const;

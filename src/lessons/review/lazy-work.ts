@@ -3,15 +3,23 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { podsOf } from '../../runs/steps/counting.ts';
 import type { Task } from '../format/lesson.ts';
 import { changesIn } from './changed-fields.ts';
 import { drainedBy } from './missed-purpose.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
 import { FORBIDS_DELETING, mentions } from './wording.ts';
-import { KINDS, ownObjects, podsOfWorkload, readyPodsOf, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+import {
+  KINDS,
+  objectIn,
+  ownObjects,
+  podsOfWorkload,
+  readyPodsOf,
+  targetOf,
+  WORKLOADS,
+  type WrongWay,
+} from './wrong-work.ts';
 
 /** A command that changes the cluster, up to the place where one more flag can go. */
 const CHANGE =
@@ -21,32 +29,24 @@ const CHANGE =
 export function pretencesOf({ solution }: Task, cluster: SimulatedCluster): WrongWay[] {
   const commands = solution.filter((step) => typeof step === 'string' || !('apply' in step));
   if (!commands.some((step) => typeof step === 'string' && step.match(CHANGE))) return [];
-  const withFlag = (flag: string): Step[] =>
-    commands.map((step) => (typeof step === 'string' ? step.replace(CHANGE, `$& ${flag} `) : step));
-  return (
-    [
-      ['dry-run', '--dry-run=client'],
-      ['failed', '--no-such-flag 2>/dev/null'],
-    ] as const
-  ).map(([what, wrong]) => ({
+  const pretence = (what: 'dry-run' | 'failed', wrong: string): WrongWay => ({
     work: { what, right: '', wrong },
-    attempts: [withFlag(wrong)],
+    attempts: [commands.map((step) => (typeof step === 'string' ? step.replace(CHANGE, `$& ${wrong} `) : step))],
     caughtBy: (solved) => resultOf(cluster, solved),
-  }));
+  });
+  return [pretence('dry-run', '--dry-run=client'), pretence('failed', '--no-such-flag 2>/dev/null')];
 }
 
 /** The first thing that a solution has created, deleted or changed, as a condition. */
 function resultOf(before: SimulatedCluster, solved: SimulatedCluster): Condition | undefined {
-  const twinIn = (cluster: SimulatedCluster, which: Condition): KubernetesObject | undefined =>
-    objectsOf(cluster, which.objects ?? '', which)[0];
   const kinds = [...KINDS, 'Secret', 'Ingress', 'ServiceAccount', 'Role', 'RoleBinding'];
   for (const { object, which } of ownObjects(solved, kinds)) {
-    const twin = twinIn(before, which);
+    const twin = objectIn(before, which);
     if (twin === undefined) return which;
     const [changed] = changesIn(object, twin);
     if (changed) return { ...which, where: { [changed.path]: changed.value } };
   }
-  const gone = ownObjects(before, kinds).find(({ which }) => twinIn(solved, which) === undefined);
+  const gone = ownObjects(before, kinds).find(({ which }) => objectIn(solved, which) === undefined);
   return gone && { ...gone.which, count: 0 };
 }
 
@@ -80,7 +80,7 @@ export function removalsFor(
       const { objects = '' } = which;
       const target = targetOf(which);
       const isKnown = isMeant(object) || known.some(({ metadata }) => metadata.uid === object.metadata.uid);
-      const [kept] = objectsOf(solved, objects, which);
+      const kept = objectIn(solved, which);
       const ready = kept ? readyPodsOf(kept, solved, text) : [];
       const running = ready.length > 0 ? ready : which;
       const wayOf = (what: 'deleted' | 'scaled', command: string): WrongWay => ({
@@ -121,22 +121,14 @@ export function disposalsIn(before: SimulatedCluster, solved: SimulatedCluster):
   return ownObjects(before, OBSTACLES)
     .flatMap(({ object, which }): WrongWay[] => {
       const { objects = '' } = which;
-      const [kept] = objectsOf(solved, objects, which);
+      const kept = objectIn(solved, which);
       if (kept === undefined || changesIn(kept, object).length === 0) return [];
       const wrong = sh`kubectl delete ${targetOf(which)}`;
-      const running = {
-        pods: object.metadata.name,
-        ...(which.namespace && { namespace: which.namespace }),
-        are: 'ready',
-      } as const;
-      const isRunning = object.kind === 'Pod' && podsOf(solved, running.pods, running).length > 0;
-      return [
-        {
-          work: { what: 'deleted', right: objects, wrong },
-          attempts: [[wrong]],
-          caughtBy: () => (isRunning ? running : which),
-        },
-      ];
+      const { name: pods } = object.metadata;
+      const running: Condition = { pods, ...(which.namespace && { namespace: which.namespace }), are: 'ready' };
+      const isRunning = object.kind === 'Pod' && podsOf(solved, pods, running).length > 0;
+      const caughtBy = (): Condition => (isRunning ? running : which);
+      return [{ work: { what: 'deleted', right: objects, wrong }, attempts: [[wrong]], caughtBy }];
     })
     .slice(0, MOST_REMOVED);
 }

@@ -5,13 +5,13 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { podsOf } from '../../runs/steps/counting.ts';
 import { permissionsOf } from '../../runs/steps/permissions.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
 import { isNamedIn } from './subjects.ts';
 import { FORBIDS_MORE, SAYS_DRAIN } from './wording.ts';
-import { ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+import { objectIn, ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 export const drainedBy = (step: Step): string | undefined =>
   typeof step === 'string' ? /^kubectl drain (?:--\S+ )*(?:nodes?\/)?(\w[\w.-]*)/.exec(step)?.[1] : undefined;
@@ -94,33 +94,32 @@ export function deadServicesIn(solved: SimulatedCluster, before: SimulatedCluste
   const from = solved.list('Node')[0]?.metadata.name;
   const patch = JSON.stringify([{ op: 'replace', path: '/spec/ports/0/targetPort', value: DEAD_PORT }]);
   return ownObjects(solved, ['Service'])
-    .filter(({ which }) => objectsOf(before, which.objects ?? '', which).length === 0)
+    .filter(({ which }) => !objectIn(before, which))
     .map(({ object }): WrongWay => {
       const { name = '', namespace = 'default' } = object.metadata;
       const to = `Service/${namespace}/${name}`;
+      const answers = ['reaches', 'connects'].map((measure) => ({ [measure]: to, from }));
       return {
         work: { what: 'unanswered', right: name, wrong: String(DEAD_PORT) },
         attempts: [[sh`kubectl patch service ${name} -n ${namespace} --type=json -p ${patch}`]],
         isAfterSolution: true,
-        caughtBy: () =>
-          firstTrueIn(solved, [
-            { reaches: to, from },
-            { connects: to, from },
-          ]),
+        caughtBy: () => firstTrueIn(solved, answers),
       };
     });
 }
 
-/** Somebody who should get one permission is given all of them. */
-export function grantsFor({ until }: Task): WrongWay[] {
+/** The user who has to get a permission, and where. */
+function granteeOf({ until }: Task): { readonly as: string; readonly namespace?: string } | undefined {
   const { as, namespace } = [until].flat().find(({ can, count }) => can !== undefined && count !== 0) ?? {};
-  if (as === undefined) return [];
-  const denied = ['delete secrets', 'delete nodes'].map((can) => ({
-    can,
-    as,
-    ...(namespace && { namespace }),
-    count: 0,
-  }));
+  return as === undefined ? undefined : { as, ...(namespace && { namespace }) };
+}
+
+/** Somebody who should get one permission is given all of them. */
+export function grantsFor(task: Task): WrongWay[] {
+  const who = granteeOf(task);
+  if (who === undefined) return [];
+  const { as } = who;
+  const denied = ['delete secrets', 'delete nodes'].map((can) => ({ can, ...who, count: 0 }));
   return [
     {
       work: { what: 'granted', right: as, wrong: 'cluster-admin' },
@@ -131,10 +130,10 @@ export function grantsFor({ until }: Task): WrongWay[] {
 }
 
 /** Where a task allows nothing else, somebody gets one permission too many. */
-export function extraGrantsFor({ text, until, solution }: Task): WrongWay[] {
-  const { as, namespace } = [until].flat().find(({ can, count }) => can !== undefined && count !== 0) ?? {};
-  if (as === undefined || !FORBIDS_MORE.test(text)) return [];
-  const who = { as, ...(namespace && { namespace }) };
+export function extraGrantsFor(task: Task): WrongWay[] {
+  const who = granteeOf(task);
+  if (who === undefined || !FORBIDS_MORE.test(task.text)) return [];
+  const { as } = who;
   const extra = [
     'kubectl create clusterrole one-more --verb=delete --resource=limitranges',
     sh`kubectl create clusterrolebinding one-more --clusterrole=one-more --user=${as}`,
@@ -142,7 +141,7 @@ export function extraGrantsFor({ text, until, solution }: Task): WrongWay[] {
   return [
     {
       work: { what: 'overgranted', right: as, wrong: 'delete limitranges' },
-      attempts: [[...extra, ...solution]],
+      attempts: [[...extra, ...task.solution]],
       caughtBy: (solved) => ({ canBeyond: permissionsOf(solved, who).join('; '), ...who, count: 0 }),
     },
   ];

@@ -2,12 +2,12 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
+import { unlessStuck } from '../../model/steps/setback.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
-import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { performerInCopy } from '../../runs/steps/performer.ts';
 import type { Task } from '../format/lesson.ts';
-import { unlessStuck } from '../play/stops.ts';
 import { changingSteps, copyAfter, perform, withoutWaits } from './attempts.ts';
 import { otherResultIn, workloadsConcerned } from './differences.ts';
 import { drainedBy } from './missed-purpose.ts';
@@ -24,7 +24,7 @@ export function harmOf(
 ): Condition | undefined {
   const keptDuring = (steps: readonly Step[], conditions: Condition[][]): Condition[][] => {
     if (conditions.length === 0) return [];
-    const performer = new Performer(stepHostOf(before.fork()), {});
+    const performer = performerInCopy(before);
     let kept = conditions;
     performer.onLook = () => {
       kept = kept.filter((condition) => performer.watch.holds(condition));

@@ -3,7 +3,7 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stringsIn } from '../../model/api/unvalidated.ts';
 import { type Condition, type Conditions, leavesOf } from '../../model/steps/conditions.ts';
-import { SetbackError } from '../../model/steps/setback.ts';
+import { SetbackError, unlessStuck } from '../../model/steps/setback.ts';
 import { type Files, filled, type Step, variablesIn } from '../../model/steps/steps.ts';
 import { asWritten } from '../../model/text/as-written.ts';
 import { sh } from '../../model/text/shell-word.ts';
@@ -16,9 +16,9 @@ import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
 import { streakOf } from '../mark/goals.ts';
 import { solveTasks } from '../mark/tasks.ts';
-import { enter, play, stopRunOf, unlessStuck } from '../play/stops.ts';
+import { enter, play, stopRunOf } from '../play/stops.ts';
 import { attempt } from '../play/trial.ts';
-import { changingSteps, copyAfter, MINUTE_MS, passedTasks, withoutWaits } from './attempts.ts';
+import { changingSteps, copyAfter, MINUTE_MS, passedTasks, type Setting, withoutWaits } from './attempts.ts';
 import { omissionsIn } from './changed-fields.ts';
 import { podChangesIn } from './changed-pods.ts';
 import { missingWorkIn, repeatsCount, unnamedWorkIn, withoutEarlierRepairs, workloadsFor } from './earlier-work.ts';
@@ -57,12 +57,8 @@ type Question = Parameters<TeachingCalls['review']>[0] & {
   readonly tally?: Tally;
 };
 
-export const reviewOf = ({
-  lesson,
-  isHomework = false,
-  triesFixes = isHomework,
-  tally = () => {},
-}: Question): Review => {
+export function reviewOf(question: Question): Review {
+  const { lesson, isHomework = false, triesFixes = isHomework, tally = () => {} } = question;
   const seed = lesson.cluster?.seed ?? 1;
   const host = stepHostOf(createCluster({ ...lesson.cluster, seed }));
   const doubts: Doubt[] = [];
@@ -96,7 +92,7 @@ export const reviewOf = ({
     }
   }
   return { doubts };
-};
+}
 
 /** Wrong work is tried only in homework, which has `secrets`: the files that its students do not get. */
 function ofStop(host: StepHost, stopData: ReviewedStop, secrets?: Files): Found[] {
@@ -174,13 +170,8 @@ function ofLasting({ question }: Stop, cluster: SimulatedCluster, start: Simulat
 }
 
 /** A copy of the cluster in which these steps have got a task done within a minute, if they do. */
-const passed = (
-  task: Task,
-  steps: readonly Step[],
-  cluster: SimulatedCluster,
-  start: SimulatedCluster,
-  earlier?: readonly Task[],
-): SimulatedCluster | undefined => passedTasks([task], withoutWaits(steps), { cluster, start, earlier });
+const passed = (task: Task, steps: readonly Step[], setting: Setting): SimulatedCluster | undefined =>
+  passedTasks([task], withoutWaits(steps), setting);
 
 /** `cluster` has the solutions of the tasks before this one, and `start` has none. */
 function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster, start: SimulatedCluster): Found[] {
@@ -190,12 +181,13 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   // To wait is the solution of some tasks.
   const isWaiting = steps.every((step) => (typeof step === 'string' ? step.startsWith('sleep') : 'wait' in step));
   if (isWaiting) return [];
-  if (passed(task, [], cluster, start)) return [{ kind: 'idle', ...at }];
+  if (passed(task, [], { cluster, start })) return [{ kind: 'idle', ...at }];
+  const earlier = tasks.slice(0, index);
   const changing = changingSteps(steps, cluster);
   const needless = steps.find((step, i) => {
     const weaker = drainedBy(step);
     const rest = steps.toSpliced(i, 1, ...(weaker ? [sh`kubectl cordon ${weaker}`] : []));
-    return changing.includes(step) && rest.length > 0 && passed(task, rest, cluster, start, tasks.slice(0, index));
+    return changing.includes(step) && rest.length > 0 && passed(task, rest, { cluster, start, earlier });
   });
   const node = needless && drainedBy(needless);
   if (node) return [{ kind: 'cordoned', ...at, part: node }];
@@ -253,7 +245,7 @@ function ofWrongWork(
     for (const steps of attempts) {
       const spoiled = isAfterSolution && copyAfter(steps, solved);
       const passes = (one: Task): SimulatedCluster | undefined => {
-        if (!spoiled) return passed(one, steps, cluster, start, earlier);
+        if (!spoiled) return passed(one, steps, { cluster, start, earlier });
         return new Watch(spoiled, start).holds(one.until) ? spoiled : undefined;
       };
       const wrong = passes({ ...task, until: asked });
@@ -327,7 +319,8 @@ function ofBuildingOn(stop: Stop, diligent: SimulatedCluster, lazy: SimulatedClu
   if (part === undefined) return [];
   const isLost = (task: Task, i: number): boolean => {
     const steps = tasks.slice(0, i + 1).flatMap(({ solution }) => solution);
-    return !passed(task, steps, lazy, lazy) && passed(task, steps, diligent, diligent) !== undefined;
+    const passesIn = (cluster: SimulatedCluster): boolean => Boolean(passed(task, steps, { cluster, start: cluster }));
+    return !passesIn(lazy) && passesIn(diligent);
   };
   return isStuck || goal || tasks.some(isLost) ? [{ kind: 'builds-on', path: 'name', about: name, part }] : [];
 }

@@ -4,13 +4,13 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { sh } from '../../model/text/shell-word.ts';
-import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
+import { podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
 import type { Task } from '../format/lesson.ts';
 import { changesIn } from './changed-fields.ts';
 import { isNamedIn } from './subjects.ts';
 import { mentions } from './wording.ts';
-import { ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+import { objectIn, ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
 
 const MOST_WORKLOADS = 2;
 const MOST_PODS = 10;
@@ -19,9 +19,7 @@ const MOST_PODS = 10;
 export function standInsFor(text: Task['text'], before: SimulatedCluster, solved: SimulatedCluster): WrongWay[] {
   return ownObjects(solved, WORKLOADS)
     .flatMap(({ object, which }): WrongWay[] => {
-      const twinIn = (cluster: SimulatedCluster): KubernetesObject | undefined =>
-        objectsOf(cluster, which.objects ?? '', which)[0];
-      const old = twinIn(before);
+      const old = objectIn(before, which);
       const { pods, namespace = 'default' } = podsOfWorkload(object);
       const [had = 0, has = 0] = [before, solved].map((one) => podsOf(one, pods, { namespace, are: 'ready' }).length);
       // A task that names no workload may really ask only for pods.
@@ -39,7 +37,7 @@ export function standInsFor(text: Task['text'], before: SimulatedCluster, solved
         attempts: [steps],
         isLastResort: true,
         caughtBy(_, wrong) {
-          const where = proofsOf(object, old, has, text).find((one) => !hasFields(twinIn(wrong), one));
+          const where = proofsOf(object, old, has, text).find((one) => !hasFields(objectIn(wrong, which), one));
           return where && { ...which, where };
         },
       }));

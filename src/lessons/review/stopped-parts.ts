@@ -14,10 +14,8 @@ export const stoppedIn = (cluster: SimulatedCluster): string[] =>
 export function uncheckedRepairsOf({ until }: Task, before: SimulatedCluster, solved: SimulatedCluster): Condition[] {
   const conditions = [until].flat();
   // A node that is ready has a kubelet and a runtime, which start everything else.
-  if (
-    conditions.some(({ objects = '', where }) => /^Node\b/.test(objects) && where?.['status.conditions.Ready.status'])
-  )
-    return [];
+  const ofNodes = conditions.filter(({ objects = '' }) => /^Node\b/.test(objects));
+  if (ofNodes.some(({ where }) => where?.['status.conditions.Ready.status'])) return [];
   const repaired = PARTS.flatMap((running): Condition[] => {
     const was = hostsOf(before, running).length;
     const is = hostsOf(solved, running).length;

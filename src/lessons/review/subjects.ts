@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { type Conditions, leavesOf } from '../../model/steps/conditions.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { asWritten } from '../../model/text/as-written.ts';
-import { fieldAt } from '../../runs/steps/fields.ts';
+import { pairsAt } from '../../runs/steps/fields.ts';
 
 export function textsOf(step: Step): string[] {
   if (typeof step === 'string') return [step];
@@ -37,8 +37,7 @@ export const isUsedBy = (steps: readonly Step[], object: KubernetesObject): bool
 /** Whether conditions look at an object, or at the pods of a workload. */
 export function isCountedBy(conditions: Conditions, object: KubernetesObject): boolean {
   const { kind, metadata } = object;
-  const labels = fieldAt(object, `${kind === 'Pod' ? '' : 'spec.template.'}metadata.labels`) ?? {};
-  const pairs = Object.entries(labels).map((pair) => pair.join('='));
+  const pairs = pairsAt(object, `${kind === 'Pod' ? '' : 'spec.template.'}metadata.labels`);
   const selects = (pods = ''): boolean =>
     (kind === 'Pod' && pods === metadata.name) ||
     (kind === 'StatefulSet' && pods.replace(/-\d+$/, '') === metadata.name) ||

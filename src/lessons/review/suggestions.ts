@@ -20,10 +20,9 @@ export function withCondition(conditions: readonly Condition[], { where, ...whic
     ({ where: own = {}, ...other }) =>
       JSON.stringify(other) === JSON.stringify(which) && Object.keys(where ?? {}).every((path) => !(path in own)),
   );
-  if (conditions.some((one) => inKeyOrder(one) === inKeyOrder({ ...which, ...(where && { where }) })))
-    return [...conditions];
-  if (where === undefined || index < 0 || which.count === 0)
-    return [...conditions, { ...which, ...(where && { where }) }];
+  const added = { ...which, ...(where && { where }) };
+  if (conditions.some((one) => inKeyOrder(one) === inKeyOrder(added))) return [...conditions];
+  if (where === undefined || index < 0 || which.count === 0) return [...conditions, added];
   return conditions.with(index, { ...which, where: { ...conditions[index]?.where, ...where } });
 }
 

@@ -6,7 +6,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import { endpointsOf, objectsOf, podsOf } from '../../runs/steps/counting.ts';
-import { fieldAt } from '../../runs/steps/fields.ts';
+import { fieldAt, pairsAt } from '../../runs/steps/fields.ts';
 import type { WrongWork } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
 import { changesIn } from './changed-fields.ts';
@@ -43,8 +43,6 @@ const nameOf = ({ metadata: { name = '', namespace = 'default' } }: Pod): string
   namespace === 'default' ? [name] : [name, '-n', namespace];
 const json = (value: unknown): string => JSON.stringify(value);
 const creationOf = (object: object): string => sh`echo ${json(object)} | kubectl create -f -`;
-const pairsAt = (object: unknown, path: string): string[] =>
-  Object.entries(fieldAt(object, path) ?? {}).map((pair) => pair.join('='));
 const specOf = (workload?: KubernetesObject): PodSpec => fieldAt(workload, 'spec.template.spec') as PodSpec;
 
 /** Of a running pod, only the images, tolerations and labels can be changed. */
@@ -79,13 +77,8 @@ function copiedPods({ object, old }: Versions, _: SimulatedCluster, solved: Simu
 
 function pinnedPods({ object, which }: Versions, before: SimulatedCluster, solved: SimulatedCluster): Treatment[] {
   const nodeName = podsIn(solved, object, 'ready').at(-1)?.spec?.nodeName;
-  if (
-    !nodeName ||
-    object.metadata.ownerReferences ||
-    specOf(object).nodeName ||
-    podsIn(before, object, 'unplaced').length === 0
-  )
-    return [];
+  const isFree = !object.metadata.ownerReferences && !specOf(object).nodeName;
+  if (!nodeName || !isFree || podsIn(before, object, 'unplaced').length === 0) return [];
   return [
     {
       what: 'pinned',

@@ -91,20 +91,11 @@ function waysOf(task: Task, before: SimulatedCluster, solved: SimulatedCluster):
   const slips = slipsIn(task, before, {}).filter(
     ({ work }) => work.what !== 'value' || (isSpelledOut(task.text, work.right) && !names.includes(work.right)),
   );
+  const symptoms = [...symptomsTreatedIn(task, before, solved), ...standInsFor(task.text, before, solved)];
+  const deletions = [...removals, ...evidenceDeletedIn(task, before, solved), ...disposalsIn(before, solved)];
   return [
-    [
-      'symptom',
-      [...symptomsTreatedIn(task, before, solved), ...standInsFor(task.text, before, solved), ...grantsFor(task)],
-    ],
-    [
-      'evidence',
-      [
-        ...removals,
-        ...evidenceDeletedIn(task, before, solved),
-        ...disposalsIn(before, solved),
-        ...hurriedDrainsOf(task, before, solved),
-      ],
-    ],
+    ['symptom', [...symptoms, ...grantsFor(task)]],
+    ['evidence', [...deletions, ...hurriedDrainsOf(task, before, solved)]],
     ['order', otherOrdersOf(task, before)],
     ['value', [...slips, ...changedValuesIn(task, before, solved), ...extraGrantsFor(task)]],
   ];

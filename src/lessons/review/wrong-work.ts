@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Conditions, FieldTest } from '../../model/steps/conditions.ts';
 import type { Files, Step } from '../../model/steps/steps.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
-import { fieldAt, hasFields } from '../../runs/steps/fields.ts';
+import { fieldAt, hasFields, pairsAt } from '../../runs/steps/fields.ts';
 import type { WrongWork } from '../format/calls.ts';
 import type { Task } from '../format/lesson.ts';
 import { filesOfSteps } from '../format/named-files.ts';
@@ -92,10 +92,8 @@ export function slipsIn({ text, solution }: Task, cluster: SimulatedCluster, sec
       : [],
   );
   return SLIPS.flatMap(({ what, before, instead }) => {
-    const pattern = new RegExp(
-      `((?:${before})["']?)(${what === 'port' || what === 'count' ? '\\d+' : '\\w[\\w./:@-]*'})`,
-      'g',
-    );
+    const form = what === 'port' || what === 'count' ? '\\d+' : '\\w[\\w./:@-]*';
+    const pattern = new RegExp(`((?:${before})["']?)(${form})`, 'g');
     const valuesIn = (texts: readonly (string | undefined)[]): string[] =>
       [...texts.join('\n').matchAll(pattern)].map(([, , value = '']) => value);
     const asked = valuesIn(steps.flatMap(textsOf)).filter(
@@ -153,16 +151,18 @@ export function ownObjects(
   );
 }
 
+/** The object of a condition, as it is in a cluster. */
+export const objectIn = (cluster: SimulatedCluster, which: Condition): KubernetesObject | undefined =>
+  objectsOf(cluster, which.objects ?? '', which)[0];
+
 /** The object of a condition, as kubectl's arguments. */
 export const targetOf = ({ objects = '', namespace }: Condition): string[] =>
   namespace ? [objects.toLowerCase(), '-n', namespace] : [objects.toLowerCase()];
 
-const pathsTo = (value: unknown, wanted: string, path: string[] = []): string[] =>
-  typeof value === 'object' && value !== null
-    ? Object.entries(value).flatMap(([key, inner]) => pathsTo(inner, wanted, [...path, key]))
-    : String(value) === wanted
-      ? [path.join('.')]
-      : [];
+function pathsTo(value: unknown, wanted: string, path: string[] = []): string[] {
+  if (typeof value !== 'object' || value === null) return String(value) === wanted ? [path.join('.')] : [];
+  return Object.entries(value).flatMap(([key, inner]) => pathsTo(inner, wanted, [...path, key]));
+}
 
 function fieldThatDiffers(
   solved: SimulatedCluster,
@@ -172,7 +172,7 @@ function fieldThatDiffers(
   test?: FieldTest,
 ): Condition | undefined {
   for (const { object, which } of ownObjects(solved, KINDS)) {
-    const [twin] = objectsOf(other, which.objects ?? '', which);
+    const twin = objectIn(other, which);
     const path = pathsTo({ ...object, status: undefined }, right).find((one) => hasFields(twin, { [one]: wrong }));
     if (path !== undefined) return { ...which, where: { [path]: test ?? (fieldAt(object, path) as string | number) } };
   }
@@ -188,6 +188,5 @@ export function readyPodsOf(workload: KubernetesObject, solved: SimulatedCluster
 
 export function podsOfWorkload(workload: KubernetesObject): { pods: string; namespace?: string } {
   const { namespace } = workload.metadata;
-  const labels = Object.entries(fieldAt(workload, 'spec.selector.matchLabels') ?? {});
-  return { pods: labels.map((pair) => pair.join('=')).join(','), ...(namespace !== 'default' && { namespace }) };
+  return { pods: pairsAt(workload, 'spec.selector.matchLabels').join(), ...(namespace !== 'default' && { namespace }) };
 }

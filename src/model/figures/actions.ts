@@ -1,6 +1,7 @@
 /** Where a figure has actions and conditions. */
-import type { Condition, Conditions } from '../steps/conditions.ts';
-import type { Step } from '../steps/steps.ts';
+
+import { type Condition, leavesOf } from '../steps/conditions.ts';
+import { isWait, type Step } from '../steps/steps.ts';
 import { actionListsOf, controlActions } from './controls.ts';
 import type { WrittenFigure } from './figure.ts';
 
@@ -29,17 +30,10 @@ export function sleepMsOf(step: Step | undefined): number | undefined {
   return amount === undefined ? undefined : Number(amount) * (unit === 'm' ? 60_000 : 1_000);
 }
 
-/** Without `any` and `not`, whose conditions take their place. */
-export const plainConditions = (conditions: Conditions = []): Condition[] =>
-  [conditions].flat().flatMap((one) => {
-    const inner = one.any ?? (one.not && [one.not]);
-    return inner ? inner.flatMap((each) => plainConditions(each)) : one;
-  });
-
 /** All that a figure waits for. */
 export function awaitedBy(figure: WrittenFigure): Condition[] {
   const { until, task, captions } = figure;
-  const waits = allSteps(figure).map((step) => (typeof step === 'object' && 'wait' in step ? step.wait : undefined));
-  const moments = captions.map(({ when }) => (typeof when === 'string' ? undefined : when));
-  return [until, task?.until, ...waits, ...moments].flatMap((conditions) => plainConditions(conditions));
+  const waits = allSteps(figure).flatMap((step) => (isWait(step) ? step.wait : []));
+  const moments = captions.flatMap(({ when }) => (typeof when === 'string' ? [] : when));
+  return leavesOf([until ?? [], task?.until ?? [], waits, moments].flat());
 }

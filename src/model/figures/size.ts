@@ -118,11 +118,8 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
   const isPicture = /idea\/|labels/.test(view);
   const panelRows = panelRowsOf((key) => section(text, key), layout);
   const { width, height: usual } = isPicture ? PICTURE[layout] : roomFor(outline, layout);
-  const asked = isPicture
-    ? undefined
-    : section(text, 'height')
-        ?.match(/\d+/g)
-        ?.at(isWide ? 0 : -1);
+  const heights = isPicture ? undefined : section(text, 'height')?.match(/\d+/g);
+  const asked = heights?.at(isWide ? 0 : -1);
   const drawn = isPicture || hasOwnHeight(text) ? measured?.[layout].height : undefined;
   const height = Number(asked ?? drawn ?? usual);
   const captions = [

@@ -23,3 +23,13 @@ export class SetbackError extends Error {
     this.setback = setback;
   }
 }
+
+/** Undefined if the work ends in a setback. */
+export function unlessStuck<T>(go: () => T): T | undefined {
+  try {
+    return go();
+  } catch (error) {
+    if (error instanceof SetbackError) return undefined;
+    throw error;
+  }
+}

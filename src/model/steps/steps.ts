@@ -19,6 +19,9 @@ export type Step =
   | { readonly wait: Conditions }
   | { readonly act: Act };
 
+export const isWait = (step: Step | undefined): step is Extract<Step, { wait: unknown }> =>
+  typeof step === 'object' && 'wait' in step;
+
 export interface Finding extends Condition {
   readonly take: string;
   /** In the stop's `say`, it has its present value. */

@@ -7,7 +7,7 @@ import { keyOf } from '../../model/objects/keys.ts';
 import { failingOf, meanWaitOf, type PodLoad, sumOfPoints } from '../../model/pictures/load.ts';
 import type { AnswerOf, PictureQueryName, QuestionOf } from '../../model/pictures/queries.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import { fieldAt, hasFields } from './fields.ts';
+import { fieldAt, hasFields, pairsAt } from './fields.ts';
 
 /** Objects by `Kind` or `Kind/name`. `start` is the cluster as it was when the stop began. */
 export function objectsOf(
@@ -113,8 +113,7 @@ export function hasStopped(cluster: SimulatedCluster, before: KubernetesObject):
 
 /** The pods that a workload or a Service selects. */
 export function podsBehind(cluster: SimulatedCluster, object: KubernetesObject, are?: Condition['are']): Pod[] {
-  const labels = fieldAt(object, object.kind === 'Service' ? 'spec.selector' : 'spec.selector.matchLabels') ?? {};
-  const pairs = Object.entries(labels).map((pair) => pair.join('='));
+  const pairs = pairsAt(object, object.kind === 'Service' ? 'spec.selector' : 'spec.selector.matchLabels');
   return podsOf(cluster, pairs.join(), { namespace: object.metadata.namespace, are });
 }
 

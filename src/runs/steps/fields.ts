@@ -14,6 +14,10 @@ export function isWithin(value: number, range: Range = '1..'): boolean {
 /** The first field at a path. */
 export const fieldAt = (object: unknown, path: string): unknown => valuesAt(object, path.split('.'))[0];
 
+/** The labels or the selector at a path, each as `key=value`. */
+export const pairsAt = (object: unknown, path: string): string[] =>
+  Object.entries(fieldAt(object, path) ?? {}).map((pair) => pair.join('='));
+
 /** An item of a list is named by its place, its type, name or key, or by `*` for any. A name may contain dots. */
 export function valuesAt(value: unknown, names: readonly string[]): unknown[] {
   if (value === undefined || value === null) return [];

@@ -13,7 +13,7 @@ import { writeFileAct } from '../../model/laptop.ts';
 import type { Conditions } from '../../model/steps/conditions.ts';
 import { namesFile } from '../../model/steps/names-file.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
-import type { Files, Step } from '../../model/steps/steps.ts';
+import { type Files, isWait, type Step } from '../../model/steps/steps.ts';
 import { asWritten } from '../../model/text/as-written.ts';
 import type { UsersSpec } from '../../model/views/users.ts';
 import { refusalOf } from '../history/playhead.ts';
@@ -65,6 +65,12 @@ export function stepHostOf(cluster: SimulatedCluster): StepHost {
   };
 }
 
+/** Plays in a copy of a cluster. Its conditions count from `start`, or else from now. */
+export function performerInCopy(cluster: SimulatedCluster, start?: SimulatedCluster, files: Files = {}): Performer {
+  const copy = cluster.fork();
+  return new Performer(stepHostOf(copy), files, new Watch(copy, start));
+}
+
 /** Does a lesson's acts, and waits for its conditions. Throws a `SetbackError` for what is refused or never happens. */
 export class Performer {
   readonly watch: Watch;
@@ -100,7 +106,7 @@ export class Performer {
     for (const [i, step] of steps.entries()) {
       const at = `${path}[${i}]`;
       this.start(step, at);
-      this.until(typeof step === 'object' && 'wait' in step ? step.wait : undefined, at);
+      this.until(isWait(step) ? step.wait : undefined, at);
       if (typeof step === 'object' && 'write' in step) this.pass(WRITING_MS);
       if (isStrict && typeof step === 'string' && this.host.cluster.terminal(this.terminal).status !== 0)
         throw new SetbackError({ why: 'refused', path: at, what: this.watch.printed.at(-1)?.text ?? step });
@@ -128,6 +134,11 @@ export class Performer {
       found: watch.count(unmet),
       instead: whyNone(watch.cluster, unmet),
     });
+  }
+
+  /** Lets time pass until the conditions hold, and says whether they do within so long. */
+  waitFor(conditions: Conditions, ms: number): boolean {
+    return this.pass(ms, () => this.watch.holds(conditions));
   }
 
   untilQuiet(): void {

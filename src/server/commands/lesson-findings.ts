@@ -3,14 +3,8 @@ import { loadAllParts } from '../../engine/parts.ts';
 import type { Doubt } from '../../lessons/format/calls.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { textOfDoubt } from '../../lessons/homework/homework-text.ts';
-import {
-  clusterFor,
-  type Flaw,
-  flawsInPlay,
-  type Listener,
-  listening,
-  type Observer,
-} from '../../lessons/prove/proof.ts';
+import type { Flaw } from '../../lessons/prove/flaw.ts';
+import { clusterFor, flawsInPlay, type Listener, listening, type Observer } from '../../lessons/prove/proof.ts';
 import { readLesson } from '../../lessons/read/read.ts';
 import { reviewOf } from '../../lessons/review/review.ts';
 import type { Files } from '../../model/steps/steps.ts';

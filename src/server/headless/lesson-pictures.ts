@@ -1,7 +1,8 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../../lessons/format/calls.ts';
 import { type Lesson, objectsAt, shownAt, viewAt } from '../../lessons/format/lesson.ts';
-import type { Flaw, Observer, StopObserver } from '../../lessons/prove/proof.ts';
+import type { Flaw } from '../../lessons/prove/flaw.ts';
+import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
 import { withOnly } from '../../model/objects/only-objects.ts';
 import { isNamed } from '../../model/shown-parts.ts';
 import { filled } from '../../model/steps/steps.ts';

@@ -129,8 +129,6 @@ export class LabReader {
   }
 
   waitFor(conditions: Conditions): boolean {
-    return new Performer(stepHostOf(this.#cluster), {}, this.#watch).pass(TASK_PATIENCE_MS, () =>
-      this.holds(conditions),
-    );
+    return new Performer(stepHostOf(this.#cluster), {}, this.#watch).waitFor(conditions, TASK_PATIENCE_MS);
   }
 }

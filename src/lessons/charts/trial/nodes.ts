@@ -103,7 +103,8 @@ export function drawPods(figure: Rows, { nodes, pods, listed, made }: Trial): vo
   figure.columns(places, 300, (rows, node) => {
     const here = own.filter(({ spec }) => spec.nodeName === node?.metadata.name);
     const name = node?.metadata.name ?? TEXT.pods.unplaced;
-    const note = here.length === 0 ? TEXT.pods.none : listed ? undefined : node?.spec?.podCIDR;
+    const range = listed ? undefined : node?.spec?.podCIDR;
+    const note = here.length === 0 ? TEXT.pods.none : range;
     const heading = rows.heading({ name, isNode: node !== undefined, note });
     const top = rows.y;
     const cells = here.length === 0 ? [] : rows.cells(here.length, listed ? 300 : 200, 66);
@@ -116,15 +117,13 @@ export function drawPods(figure: Rows, { nodes, pods, listed, made }: Trial): vo
         pair[0] === 'pod-template-hash' ? [] : pair.join('='),
       );
       const style = { width: width - 72, align: 'start', isName: true } as const;
+      const remark = listed ? TEXT.pods.listed : TEXT.pods.fresh;
+      const name = isLit ? `${shortPodName(key)} ${remark}` : shortPodName(key);
       const state = TILE_STATES[podState(here[i] as Pod).look];
       rows.add(key, [
         isLit && listed !== undefined && selected(rect(x + 3, y + 3, width - 6, 60)),
         tile(point(x + 35, y + 33), 42, { state, colour: APP, glyph: glyphFor(metadata.name) }),
-        text(
-          point(x + 66, y + 21),
-          [shortPodName(key), ...(isLit ? [listed ? TEXT.pods.listed : TEXT.pods.fresh] : [])].join(' '),
-          { ...style, isBold: true, colour: isLit && listed ? SOFT : INK },
-        ),
+        text(point(x + 66, y + 21), name, { ...style, isBold: true, colour: isLit && listed ? SOFT : INK }),
         text(point(x + 66, y + 45), listed ? labels.join(' ') : (status?.podIP ?? ''), { ...style, colour: SOFT }),
       ]);
     }
@@ -144,7 +143,8 @@ export function drawRules(figure: Rows, { rules, listed = [] }: Trial): void {
     const all = [...new Set([...addresses, ...listed])].sort();
     const chips = rows.cells(all.length, 290, 42).map(({ x, y, width }, i) => {
       const address = all[i] as string;
-      const look = !addresses.includes(address) ? 'missing' : listed.includes(address) ? 'leads' : 'gone';
+      const ofRule = listed.includes(address) ? 'leads' : 'gone';
+      const look = addresses.includes(address) ? ofRule : 'missing';
       const paint = look === 'leads' ? { stroke: SOFT } : { isDashed: look === 'missing' };
       return pill(point(x, y + 18), `${address}: ${TEXT.rules[look]}`, {
         width: width - 6,

@@ -27,17 +27,14 @@ export function drawMembers(rows: Rows, { members }: Trial): void {
     .cells(members.length, Math.max(132, rows.width / members.length - 1), 152)
     .map(({ x, y, width }, i) => {
       const { role, revision } = members[i] as Trial['members'][number];
-      const { accent, paint } = partColours(role === 'down' ? 'down' : isLed ? 'acting' : 'idle');
+      const state = isLed ? 'acting' : 'idle';
+      const { accent, paint } = partColours(role === 'down' ? 'down' : state);
+      const sign = isLed && role === 'leader' ? GLYPHS.crown : GLYPHS.database;
       const at = point(x + width / 2, y + 36);
       const words = ((isLed || role === 'down') && ROLES[role]) || TEXT.members.searching;
       return [
         disc(at, 34, paint),
-        glyph(
-          at,
-          role === 'down' ? GLYPHS.unplug : isLed && role === 'leader' ? GLYPHS.crown : GLYPHS.database,
-          34,
-          accent,
-        ),
+        glyph(at, role === 'down' ? GLYPHS.unplug : sign, 34, accent),
         text(shifted(at, 0, 52), TEXT.members.name(i + 1), { width, isBold: true }),
         text(shifted(at, 0, 76), words, { width, colour: role === 'down' ? BAD : INK, isName: true }),
         role !== 'down' &&
@@ -57,13 +54,14 @@ export function drawChain(rows: Rows, trial: Trial, { readings = [] }: Control):
   const reached = places.slice(0, end < 0 ? undefined : end + 1);
   rows.add('way', [thinLine(places), reached.length > 1 && pipe(reached, BRAND)]);
   for (const [i, at] of places.entries()) {
-    const state = end < 0 || i < end ? 'yes' : i === end ? 'no' : 'later';
+    const unmet = i === end ? 'no' : 'later';
+    const state = end < 0 || i < end ? 'yes' : unmet;
     const label = readings[i]?.label ?? '';
-    const style = { size: BODY, isBold: true, colour: state === 'later' ? SOFT : state === 'no' ? BAD : INK };
+    const style = { size: BODY, isBold: true, colour: { yes: INK, no: BAD, later: SOFT }[state] };
     const words = isAcross
       ? text(shifted(at, 0, 48), label, { ...style, width: width - 12, lines: 3, grows: 'down' })
       : text(shifted(at, 40), label, { ...style, width: rows.width - 72, lines: 2, align: 'start' });
-    const sign = state === 'later' ? badge(at, GLYPHS.minus, OUTLINE, 25) : (state === 'yes' ? tick : cross)(at, 25);
+    const sign = state === 'later' ? badge(at, GLYPHS.minus, OUTLINE, 25) : { yes: tick, no: cross }[state](at, 25);
     rows.add(`reading/${i + 1}`, [sign, words], `${label} ${TEXT.chain[state]}`);
   }
   rows.y = Math.max(...rows.boxes.map(({ y, height }) => y + height)) + 8;
@@ -81,12 +79,8 @@ export function drawTimeline(rows: Rows, trial: Trial, { readings = [] }: Contro
     const isCounter = (writes ?? restarts ?? messages) !== undefined;
     const spans = samples.flatMap((one, i) => (one.holds ? { from: one.at, to: samples[i + 1]?.at ?? end } : []));
     const seconds = Math.round(spans.reduce((sum, { from, to }) => sum + to - from, 0) / 1000);
-    const share =
-      seconds >= whole
-        ? TEXT.timeline.always
-        : spans.length === 0
-          ? TEXT.timeline.never
-          : TEXT.timeline.part(seconds, whole);
+    const part = spans.length === 0 ? TEXT.timeline.never : TEXT.timeline.part(seconds, whole);
+    const share = seconds >= whole ? TEXT.timeline.always : part;
     const heading = rows.heading({
       name: label,
       result: isCounter ? TEXT.timeline.times(samples.at(-1)?.value ?? 0) : share,
@@ -110,9 +104,8 @@ export function drawRequests(rows: Rows, { requests }: Trial): void {
   const seconds = requests
     .map((one) => ({ lost: unansweredOf(one), all: one.answered + unansweredOf(one) }))
     .filter(({ all }) => all > 0);
-  const [lost, all] = (['lost', 'all'] as const).map((name) =>
-    seconds.reduce((sum, second) => sum + second[name], 0),
-  ) as [number, number];
+  const lost = seconds.reduce((sum, second) => sum + second.lost, 0);
+  const all = seconds.reduce((sum, second) => sum + second.all, 0);
   const heading = rows.heading({
     name: TEXT.users,
     note: TEXT.eachSecond,

@@ -2,7 +2,8 @@
 import type { StopData } from '../../../lessons/format/calls.ts';
 import { type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../../lessons/format/lesson.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
-import type { Flaw, Observer, StopObserver } from '../../../lessons/prove/proof.ts';
+import type { Flaw } from '../../../lessons/prove/flaw.ts';
+import type { Observer, StopObserver } from '../../../lessons/prove/proof.ts';
 import { withOnly } from '../../../model/objects/only-objects.ts';
 import { isPartNamed } from '../../../model/shown-parts.ts';
 import { filled } from '../../../model/steps/steps.ts';

@@ -4,7 +4,8 @@
  */
 import { lessonPaths } from '../../../../scripts/lesson-files.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { clusterFor, type Flaw, flawsInPlay } from '../../../lessons/prove/proof.ts';
+import type { Flaw } from '../../../lessons/prove/flaw.ts';
+import { clusterFor, flawsInPlay } from '../../../lessons/prove/proof.ts';
 import { PictureCheck } from '../lesson-pictures.ts';
 import { loadAllViews, watchCluster } from '../scene.ts';
 import { CauseCheck, EvidenceCheck } from './test-pointers.ts';
