@@ -49,32 +49,49 @@ export function requestsOf({ beads, scene }: Shot): Omit<FilmRequest, 'endMs'>[]
   return [...byStart.values()].map((way) => ({ way }));
 }
 
+type Timed = Pick<Film, 'frames' | 'durationMs' | 'requests'>;
+
 /** If it `beginsWithStill`, the reader has read its first sentence before pressing Play. */
-export function timed(
-  shots: readonly Shot[],
-  beginsWithStill = true,
-): Pick<Film, 'frames' | 'durationMs' | 'requests'> {
+export function timed(shots: readonly Shot[], beginsWithStill = true): Timed {
+  const lengths = lengthsOf(shots);
+  const unread = makeTimeToRead(shots, lengths, beginsWithStill);
+  return filmOf(shots, lengths, unread);
+}
+
+const hasRequestsIn = (shots: readonly Shot[]): boolean => shots.some(({ beads, ended }) => beads.length + ended > 0);
+
+/** Changes the lengths in a span so that their sum becomes the wanted one. */
+function stretch(lengths: number[], [from, to]: [number, number], wanted: (ms: number) => number): void {
+  const sum = lengths.slice(from, to).reduce((all, one) => all + one);
+  const scale = wanted(sum) / sum;
+  for (let i = from; i < to; i++) lengths[i] = (lengths[i] as number) * scale;
+}
+
+/** For how long each shot is shown for the sake of its picture. */
+function lengthsOf(shots: readonly Shot[]): number[] {
   const lengths = shots.map(({ position, moves }, i) => {
     const next = shots[i + 1];
     // The reader's own waiting is not played back.
     return next?.moves === moves ? Math.max(0.01, next.position.at - position.at) : 0.01;
   });
-  const stretch = ([from, to]: [number, number], wanted: (ms: number) => number): void => {
-    const sum = lengths.slice(from, to).reduce((all, one) => all + one);
-    const scale = wanted(sum) / sum;
-    for (let i = from; i < to; i++) lengths[i] = (lengths[i] as number) * scale;
-  };
   const steps = spans(shots, ({ isStep }) => isStep);
   // Requests are worth watching for longer, the more so where little else happens.
-  const hasRequests = shots.some(({ beads, ended }) => beads.length + ended > 0);
+  const hasRequests = hasRequestsIn(shots);
   const leastMs = Math.min(hasRequests ? STEP_MS : SLOW_STEP_MS, ALL_STEPS_MS / steps.length);
   const realMs = hasRequests ? Math.max(1_000, REQUESTS_MS / steps.length) : 1_000;
-  for (const span of steps) stretch(span, (ms) => Math.max(leastMs, shortened(ms, realMs)));
+  for (const span of steps) stretch(lengths, span, (ms) => Math.max(leastMs, shortened(ms, realMs)));
   for (const span of spans(shots, ({ moves }, i) => moves !== shots[i - 1]?.moves))
-    stretch(span, (ms) => Math.min(ms, LONGEST_MS));
+    stretch(lengths, span, (ms) => Math.min(ms, LONGEST_MS));
   // The next sentence has waited for the picture to come to rest, and the reader need not.
-  for (const span of steps) if (shots[span[1]]?.hasWaited) stretch(span, (ms) => Math.min(ms, STEP_MS));
-  for (const span of steps) if (shots[span[0]]?.isFlight) stretch(span, (ms) => Math.max(ms, LONGEST_TRAVEL_MS + 100));
+  for (const span of steps) if (shots[span[1]]?.hasWaited) stretch(lengths, span, (ms) => Math.min(ms, STEP_MS));
+  for (const span of steps)
+    if (shots[span[0]]?.isFlight) stretch(lengths, span, (ms) => Math.max(ms, LONGEST_TRAVEL_MS + 100));
+  return lengths;
+}
+
+/** Lengthens the shots whose sentences need it, and returns those whose sentences are gone too soon to be shown. */
+function makeTimeToRead(shots: readonly Shot[], lengths: number[], beginsWithStill: boolean): Set<Shot> {
+  const hasRequests = hasRequestsIn(shots);
   const isWritten = (shot: Shot | undefined): boolean => shot?.isWritten === true;
   const isNews = (shot: Shot, i: number): boolean =>
     isWritten(shot) ? shot.caption !== shots[i - 1]?.caption : gist(shot) !== gist(shots[i - 1]);
@@ -95,10 +112,13 @@ export function timed(
     const wanted = Math.min(needsGlance ? GLANCE_MS : most, readingMs(first?.caption ?? ''));
     const missing = wanted - shownMs;
     // A sentence is read while it is sure to be true, unless that would stop the requests.
-    if (hasRequests || !isWritten(first)) stretch(span, (ms) => Math.max(ms, wanted));
-    else if (missing > 0) stretch([span[0], span[0] + 1], (ms) => ms + missing);
+    if (hasRequests || !isWritten(first)) stretch(lengths, span, (ms) => Math.max(ms, wanted));
+    else if (missing > 0) stretch(lengths, [span[0], span[0] + 1], (ms) => ms + missing);
   }
+  return unread;
+}
 
+function filmOf(shots: readonly Shot[], lengths: readonly number[], unread: ReadonlySet<Shot>): Timed {
   // Most boxes are the same in many frames, and the page keeps each only once.
   const known = new Map<string, Box>();
   const shared = (box: Box): Box => {

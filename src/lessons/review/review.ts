@@ -16,6 +16,7 @@ import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
 import { streakOf } from '../mark/goals.ts';
 import { solveTasks } from '../mark/tasks.ts';
+import { once } from '../play/script.ts';
 import { enter, play, stopRunOf } from '../play/stops.ts';
 import { attempt } from '../play/trial.ts';
 import { changingSteps, copyAfter, MINUTE_MS, passedTasks, type Setting, withoutWaits } from './attempts.ts';
@@ -221,11 +222,7 @@ function ofWrongWork(
   // What an earlier task has set in motion is not this one's result.
   const idle = copyAfter([], cluster);
   let passesDryRun = false;
-  let alone: { cluster?: SimulatedCluster } | undefined;
-  const solvedAlone = (): SimulatedCluster | undefined => {
-    alone ??= { cluster: lazy && index === 0 ? unlessStuck(() => solvedCopy(task, lazy, lazy)) : undefined };
-    return alone.cluster;
-  };
+  const solvedAlone = once(() => (lazy && index === 0 ? solvedCopy(task, lazy, lazy) : undefined));
   for (const { work, attempts, isAfterSolution, isLastResort, testsSuggestion, caughtBy } of [
     ...slipsIn(task, cluster, filled(secrets, names)),
     ...cordonsFor(task, workloads, idle),
