@@ -12,17 +12,17 @@ import { TEXT } from './text.ts';
 export interface PngOptions extends Look {
   readonly caption?: Caption | string;
   readonly captionHeight?: number;
-  /** Pixels for each unit of the scene. */
-  readonly scale?: number;
 }
 
+/** Pixels for each unit of the scene. */
+const SCALE = 2;
 /** Safari paints nothing on a larger canvas. */
 const MOST_PIXELS = 4096 * 4096;
 
 export async function pngOf(scene: Scene, options: PngOptions = {}): Promise<Blob> {
-  const { caption, captionHeight, scale = 2, ...look } = options;
+  const { caption, captionHeight, ...look } = options;
   const whole = withCaption(scene, caption, captionHeight);
-  const fitting = Math.min(scale, Math.sqrt(MOST_PIXELS / (whole.width * whole.height)));
+  const fitting = Math.min(SCALE, Math.sqrt(MOST_PIXELS / (whole.width * whole.height)));
   const palette = paletteOf(look);
   const context = await canvasFor({ width: whole.width * fitting, height: whole.height * fitting }, palette);
   clear(context, palette);

@@ -41,7 +41,6 @@ export class MirrorMachines {
     const removed = gone?.machines ?? this.names.filter((name) => !listed?.has(name));
     for (const name of removed) if (this.machines.delete(name)) changed.add(name);
     for (const name of changed) this.#topics.changed(`machine:${name}`);
-    if (changed.size > 0) this.#topics.changed('any-machine');
     if (changed.size > 0 || gone?.componentsOn.length) this.#correctComponents(changed, gone?.componentsOn ?? []);
     if (!isNew && removed.length === 0) return;
     this.names = [...this.machines.keys()];

@@ -86,18 +86,6 @@ describe('the mirror', () => {
     expect(mirror.podsOnNode('n1')).toBe(before);
   });
 
-  it('says which pods were given a node', () => {
-    const mirror = new Mirror();
-    mirror.apply({ ...EMPTY_FRAME, full: true, objects: [entry(pod('a'))] });
-    const bound = vi.fn();
-    mirror.subscribe('bound', bound);
-    mirror.apply({ ...EMPTY_FRAME, objects: [entry(pod('a', 'n1'))] });
-    expect(mirror.bound).toEqual([{ key: 'Pod/default/a', node: 'n1' }]);
-    expect(bound).toHaveBeenCalledOnce();
-    mirror.apply({ ...EMPTY_FRAME, full: true, objects: [entry(pod('a', 'n1'))] });
-    expect(mirror.bound).toEqual([]);
-  });
-
   it('knows that processes died with their machine', () => {
     const mirror = new Mirror();
     const kubelet = componentView('kubelet@n1', true);

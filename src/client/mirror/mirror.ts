@@ -53,10 +53,10 @@ const placeOf = ({ now }: Frame): FramePosition => ({ run: 0, branch: 1, newest:
  * The cluster as the page knows it: frames in, objects and indexes out. Read-only for everybody else.
  *
  * Topics to subscribe to: `object:<key>`, `kind:<Kind>` (its keys), `node-pods:<node>` (keys of pods bound to it),
- * `node-pod-status:<node>` (any of those pods changed), `unbound-pods`, `service-slices:<ns>/<service>`,
- * `owned:<uid>` (keys of what that object controls),
- * `machine:<name>`, `any-machine`, `machines` (their names), `component:<address>`, `components` (their addresses), `in-flight`,
- * `messages`, `captions`, `marks`, `record`, `place` (run and branch), `faults`, `health`, `users`, `settled`, `revision`, `now`, `frame` (any frame).
+ * `node-pod-status:<node>` (any of those pods changed), `service-slices:<ns>/<service>`, `owned:<uid>` (keys of what
+ * that object controls), `machine:<name>`, `machines` (their names), `component:<address>`, `components` (their
+ * addresses), `messages`, `captions`, `marks`, `record`, `place` (run and branch), `faults`, `health`, `users`,
+ * `settled`, `revision`, `now`, and `frame` (any frame).
  */
 export class Mirror implements ClusterState {
   readonly #topics = new Topics();
@@ -87,11 +87,8 @@ export class Mirror implements ClusterState {
   marks: readonly Mark[] = [];
   /** All that is known of this branch, also what comes after the moment that is shown. Topic `record`. */
   record: BranchRecord = NO_RECORD;
-  /** Pods that the last frame gave a node, and which: what flies. Topic `bound`. */
-  bound: readonly { readonly key: string; readonly node: string }[] = [];
 
   readonly #records = new Records();
-  #bound: { readonly key: string; readonly node: string }[] = [];
 
   get now(): number {
     return this.store.getState().now;
@@ -203,20 +200,12 @@ export class Mirror implements ClusterState {
   apply(frame: Frame, epoch = this.epoch, place = placeOf(frame), record?: RunRecord): void {
     if (epoch < this.epoch) return;
     if (frame.full && !frame.keepsObjects) this.#forgetObjects();
-    this.#bound = [];
     for (const [key, object] of frame.objects) this.#put(key, object);
-    // After a full frame every topic is told: of pods that flew then nothing may be left.
-    if (frame.full) this.bound = [];
-    else if (this.#bound.length > 0) {
-      this.bound = this.#bound;
-      this.#topics.changed('bound');
-    }
     this.#machines.apply(frame);
     if (place.run !== this.run) this.#podCounter.cut(-Infinity);
     else if (place.branch !== this.branch) this.#podCounter.cut(frame.full ? -Infinity : this.now);
     this.#podCounter.sample(frame.now);
     this.#putHistory(frame, place, record);
-    this.#set('in-flight', this.inFlight.length > 0 || frame.inFlight.length > 0);
     this.inFlight = frame.inFlight;
     // Another branch gives the same ids to other faults.
     if (frame.full || !sameFaults(this.faults, frame.faults) || !sameFaults(this.planned, frame.planned)) {
@@ -310,8 +299,6 @@ export class Mirror implements ClusterState {
     const before = old === undefined ? undefined : (old.spec?.nodeName ?? '');
     const after = pod === null ? undefined : (pod.spec?.nodeName ?? '');
     this.#move(this.#podsByNode, 'node-pods:', key, before, after);
-    if (before !== after && (before === '' || after === '')) this.#topics.changed('unbound-pods');
-    if (before === '' && after) this.#bound.push({ key, node: after });
     if (before) this.#topics.changed(`node-pod-status:${before}`);
     if (after) this.#topics.changed(`node-pod-status:${after}`);
   }

@@ -22,7 +22,6 @@ export interface SvgOptions {
   readonly darkPalette?: Palette;
   /** `@font-face` rules. Viewers that ignore them take the next family of the palette. */
   readonly fontFaces?: string;
-  readonly isTransparent?: boolean;
 }
 
 /**
@@ -30,7 +29,7 @@ export interface SvgOptions {
  * The same scene always gives the same bytes.
  */
 export function sceneToSvg(scene: Scene, options: SvgOptions): string {
-  const { title, description, palette, darkPalette, fontFaces = '', isTransparent } = options;
+  const { title, description, palette, darkPalette, fontFaces = '' } = options;
   const width = Math.ceil(scene.width);
   const height = Math.ceil(scene.height);
   const darkClasses = new Map<string, string>();
@@ -59,7 +58,7 @@ export function sceneToSvg(scene: Scene, options: SvgOptions): string {
   };
 
   const body = [
-    ...(isTransparent ? [] : [shapeText({ tag: 'rect', attributes: { width, height, fill: CANVAS } })]),
+    shapeText({ tag: 'rect', attributes: { width, height, fill: CANVAS } }),
     ...sceneShapes(scene).map(({ x, y, shapes }) =>
       element('g', { transform: x || y ? `translate(${x} ${y})` : undefined }, shapes.map(shapeText).join('')),
     ),

@@ -6,14 +6,13 @@ import { Shapes } from './Shapes.tsx';
 interface PodGlyphProps {
   readonly look: PodLook;
   readonly size: number;
-  readonly colour?: string;
 }
 
 /** A pod as the diagram draws it, for use beside text. */
-export function PodGlyph({ look, size, colour = 'var(--app-aqua)' }: PodGlyphProps): ReactNode {
+export function PodGlyph({ look, size }: PodGlyphProps): ReactNode {
   return (
     <svg width={size} height={size} aria-hidden="true">
-      <Shapes shapes={podShapes({ type: 'pod', x: 0, y: 0, size, look, colour })} />
+      <Shapes shapes={podShapes({ type: 'pod', x: 0, y: 0, size, look, colour: 'var(--app-aqua)' })} />
     </svg>
   );
 }

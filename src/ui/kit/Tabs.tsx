@@ -4,7 +4,6 @@ import styles from './Tabs.module.css';
 export interface Tab<Id extends string> {
   readonly id: Id;
   readonly label: string;
-  readonly count?: number;
 }
 
 interface TabsProps<Id extends string> {
@@ -50,7 +49,6 @@ export function Tabs<Id extends string>({ label, tabs, selected, onSelect, extra
               onClick={() => onSelect(tab.id)}
             >
               {tab.label}
-              {tab.count !== undefined && tab.count > 0 && <small className={styles.count}>{tab.count}</small>}
             </button>
           ))}
         </div>

@@ -1,5 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ActiveFault, Caption, ComponentView, HealthLine, MachineView } from '../../model/cluster.ts';
 import { isMap, viewFor } from '../../model/view-addresses.ts';
@@ -12,68 +13,38 @@ import { useSlowMirror } from './use-slow.ts';
 import type { View } from './view.ts';
 
 /** Reads from the mirror and renders again when the topic changes; `read` must give the same value until then. */
-export function useMirror<T>(topic: string, read: () => T): T {
+export function useMirror<T>(topic: string, read: (mirror: Mirror) => T): T {
   const { mirror } = useSession();
   const subscribe = useCallback((listener: () => void) => mirror.subscribe(topic, listener), [mirror, topic]);
-  return useSyncExternalStore(subscribe, read);
+  return useSyncExternalStore(subscribe, () => read(mirror));
 }
 
-export const useObject = <T extends KubernetesObject = KubernetesObject>(key: string): T | undefined => {
-  const { mirror } = useSession();
-  return useMirror(`object:${key}`, () => mirror.object<T>(key));
-};
+export const useObject = <T extends KubernetesObject = KubernetesObject>(key: string): T | undefined =>
+  useMirror(`object:${key}`, (mirror) => mirror.object<T>(key));
 
-export const useKeysOfKind = (kind: string): readonly string[] => {
-  const { mirror } = useSession();
-  return useMirror(`kind:${kind}`, () => mirror.keysOfKind(kind));
-};
+export const useKeysOfKind = (kind: string): readonly string[] =>
+  useMirror(`kind:${kind}`, (mirror) => mirror.keysOfKind(kind));
 
-export const usePodsOnNode = (node: string): readonly string[] => {
-  const { mirror } = useSession();
-  return useMirror(`node-pods:${node}`, () => mirror.podsOnNode(node));
-};
+export const usePodsOnNode = (node: string): readonly string[] =>
+  useMirror(`node-pods:${node}`, (mirror) => mirror.podsOnNode(node));
 
-export const useOwnedBy = (uid: string): readonly string[] => {
-  const { mirror } = useSession();
-  return useSlowMirror(`owned:${uid}`, () => mirror.ownedBy(uid));
-};
+export const useOwnedBy = (uid: string): readonly string[] =>
+  useSlowMirror(`owned:${uid}`, (mirror) => mirror.ownedBy(uid));
 
-export const useMachineNames = (): readonly string[] => {
-  const { mirror } = useSession();
-  return useMirror('machines', () => mirror.machineNames());
-};
+export const useMachineNames = (): readonly string[] => useMirror('machines', (mirror) => mirror.machineNames());
 
-export const useMachine = (name: string): MachineView | undefined => {
-  const { mirror } = useSession();
-  return useMirror(`machine:${name}`, () => mirror.machine(name));
-};
+export const useMachine = (name: string): MachineView | undefined =>
+  useMirror(`machine:${name}`, (mirror) => mirror.machine(name));
 
-export const useAddresses = (): readonly string[] => {
-  const { mirror } = useSession();
-  return useMirror('components', () => mirror.addresses());
-};
+export const useAddresses = (): readonly string[] => useMirror('components', (mirror) => mirror.addresses());
 
-export const useComponent = (address: string): ComponentView | undefined => {
-  const { mirror } = useSession();
-  return useMirror(`component:${address}`, () => mirror.component(address));
-};
+export const useComponent = (address: string): ComponentView | undefined =>
+  useMirror(`component:${address}`, (mirror) => mirror.component(address));
 
-export const useCaptions = (): readonly Caption[] => {
-  const { mirror } = useSession();
-  return useMirror('captions', () => mirror.captions);
-};
-export const useFaults = (): readonly ActiveFault[] => {
-  const { mirror } = useSession();
-  return useMirror('faults', () => mirror.faults);
-};
-export const usePlannedFaults = (): readonly ActiveFault[] => {
-  const { mirror } = useSession();
-  return useMirror('faults', () => mirror.planned);
-};
-export const useHealth = (): readonly HealthLine[] => {
-  const { mirror } = useSession();
-  return useMirror('health', () => mirror.health);
-};
+export const useCaptions = (): readonly Caption[] => useMirror('captions', (mirror) => mirror.captions);
+export const useFaults = (): readonly ActiveFault[] => useMirror('faults', (mirror) => mirror.faults);
+export const usePlannedFaults = (): readonly ActiveFault[] => useMirror('faults', (mirror) => mirror.planned);
+export const useHealth = (): readonly HealthLine[] => useMirror('health', (mirror) => mirror.health);
 export const useRevision = (): number => useStore(useSession().mirror.store, ({ etcdRevision }) => etcdRevision);
 export const useIsReady = (): boolean => useStore(useSession().mirror.store, ({ ready }) => ready);
 
@@ -96,7 +67,6 @@ export function useIsOpening(): boolean {
 
 /** The address of the view that is drawn, which for a large cluster may not be the one that was asked for. */
 export function useDrawnView(): string {
-  const { mirror } = useSession();
   const asked = useView((state) => state.address);
-  return useMirror('machines', () => viewFor(asked, mirror));
+  return useMirror('machines', (mirror) => viewFor(asked, mirror));
 }

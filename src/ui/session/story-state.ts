@@ -12,7 +12,6 @@ export interface ToldBeat {
   readonly at: number;
   /** Virtual time at which its story begins: when something was done. */
   readonly since: number;
-  readonly laterMs?: number;
 }
 
 export interface StoryState {

@@ -192,7 +192,7 @@ export const historyOf = ({ list }: StoryState): (ToldBeat & { readonly date: nu
     .sort((one, other) => one.date - other.date);
 
 const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
-  beats.map(({ fact, to, laterMs }, place) => ({ story: id, beat: place, fact, at: to, since, laterMs }));
+  beats.map(({ fact, to }, place) => ({ story: id, beat: place, fact, at: to, since }));
 
 // --- going on by itself ----------------------------------------------------------------------------------------------
 

@@ -8,10 +8,10 @@ const EVERY_MS = 200;
 const CROWDED_MS = 1_000;
 
 /** As `useMirror`, but renders at most five times a second; the last change is never lost. */
-export function useSlowMirror<T>(topic: string, read: () => T): T {
+export function useSlowMirror<T>(topic: string, read: (mirror: Mirror) => T): T {
   const { mirror } = useSession();
   const subscribe = useCallback((listener: () => void) => subscribeSlowly(mirror, topic, listener), [mirror, topic]);
-  return useSyncExternalStore(subscribe, read);
+  return useSyncExternalStore(subscribe, () => read(mirror));
 }
 
 function subscribeSlowly(mirror: Mirror, topic: string, listener: () => void): () => void {
@@ -34,13 +34,8 @@ function subscribeSlowly(mirror: Mirror, topic: string, listener: () => void): (
   };
 }
 
-export const useSlowComponent = (address: string): ComponentView | undefined => {
-  const { mirror } = useSession();
-  return useSlowMirror(`component:${address}`, () => mirror.component(address));
-};
+export const useSlowComponent = (address: string): ComponentView | undefined =>
+  useSlowMirror(`component:${address}`, (mirror) => mirror.component(address));
 
 /** Virtual time in whole seconds, for ages. */
-export const useSecond = (): number => {
-  const { mirror } = useSession();
-  return useSlowMirror('now', () => Math.floor(mirror.now / 1000) * 1000);
-};
+export const useSecond = (): number => useSlowMirror('now', (mirror) => Math.floor(mirror.now / 1000) * 1000);

@@ -4,7 +4,6 @@ import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { ANY_NODE } from '../../model/views/users.ts';
 import { attempt } from './cluster.ts';
-import { useSession } from './context.ts';
 import { playUnlessPaused } from './reader-pause.ts';
 import { useMirror } from './selectors.ts';
 import type { Session } from './session.ts';
@@ -12,10 +11,7 @@ import type { Session } from './session.ts';
 /** Enough to see shares, few enough to follow one with the eye. */
 export const PER_SECOND = 10;
 
-export const useUsers = (): readonly UsersView[] => {
-  const { mirror } = useSession();
-  return useMirror('users', () => mirror.users);
-};
+export const useUsers = (): readonly UsersView[] => useMirror('users', (mirror) => mirror.users);
 
 /** From where a Service is asked unless somebody says: from outside where it has a port there, else from a node that is up. */
 export function senderFor(mirror: Mirror, service: string): string {

@@ -47,7 +47,7 @@ export function podsCard(context: NodeContext, pods: readonly Pod[], slot: Slot,
   const start = sheet.next();
   if (rows === undefined) {
     const room = { ...start, height: lines(SHAPE + 3) * (SHAPE + SHAPE_GAP) };
-    sheet.boxes.push(...podCells(context, pods, room, pods.length, node).boxes);
+    sheet.boxes.push(...podCells(context, pods, room, node));
     sheet.take(room.height);
   } else {
     const cells = columns({ ...start, height: rows.pitch - rows.gap }, across(rows.width), 4);

@@ -24,12 +24,6 @@ import { podLabel } from '../status.ts';
 import { TEXT } from '../text.ts';
 import type { Context } from './context.ts';
 
-export interface PodCells {
-  readonly boxes: readonly Box[];
-  /** The box that stands for the pods that have none of their own. */
-  readonly group?: Box;
-}
-
 const SHAPES = [26, 22, 18, 14, 10];
 /** Below each line of shapes there is room for the requests that reach them. */
 export const SHAPE_GAP = 6;
@@ -37,17 +31,16 @@ export const SHAPE_GAP = 6;
 const NAMED_WIDTH = 104;
 const NAMED_PITCH = 26;
 
-/** `most`: the room is divided as for so many pods, so that neighbouring nodes look alike. */
-export function podCells(context: Context, pods: readonly Pod[], room: Rect, most: number, owner: string): PodCells {
-  if (pods.length === 0 || room.height < 8 || room.width < 10) return { boxes: [] };
-  const pitch = [most, pods.length].map((count) => rowPitch(count, room)).find(Boolean);
+export function podCells(context: Context, pods: readonly Pod[], room: Rect, owner: string): Box[] {
+  if (pods.length === 0 || room.height < 8 || room.width < 10) return [];
+  const pitch = rowPitch(pods.length, room);
   if (pitch !== undefined) {
     const height = pitch - (pitch >= 44 ? 6 : 2);
-    const boxes = pods.map((pod, i) => podRow(context, pod, rect(room.x, room.y + i * pitch, room.width, height)));
-    return { boxes };
+    return pods.map((pod, i) => podRow(context, pod, rect(room.x, room.y + i * pitch, room.width, height)));
   }
   const across = [2, 3, 4].find(
-    (count) => room.width / count >= NAMED_WIDTH && Math.ceil(most / count) * NAMED_PITCH <= room.height + SHAPE_GAP,
+    (count) =>
+      room.width / count >= NAMED_WIDTH && Math.ceil(pods.length / count) * NAMED_PITCH <= room.height + SHAPE_GAP,
   );
   if (across !== undefined) {
     const cells = columns({ ...room, height: NAMED_PITCH - SHAPE_GAP }, across, 4);
@@ -55,17 +48,14 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
       ...(cells[i % across] as Rect),
       y: room.y + Math.floor(i / across) * NAMED_PITCH,
     });
-    return { boxes: pods.map((pod, i) => podRow(context, pod, place(i))) };
+    return pods.map((pod, i) => podRow(context, pod, place(i)));
   }
   const perLine = (size: number): number => Math.floor((room.width + 3) / (size + 3));
   const holds = (size: number): number =>
     perLine(size) * Math.floor((room.height + SHAPE_GAP - 2) / (size + SHAPE_GAP));
-  const size = SHAPES.find((one) => holds(one) >= most) ?? SHAPES.find((one) => holds(one) >= pods.length);
-  if (size === undefined) {
-    const all = countedPods(context, pods, room, owner);
-    return { boxes: [all], group: all };
-  }
-  const boxes = pods.map((pod, i) => {
+  const size = SHAPES.find((one) => holds(one) >= pods.length);
+  if (size === undefined) return [countedPods(context, pods, room, owner)];
+  return pods.map((pod, i) => {
     const column = i % perLine(size);
     const line = Math.floor(i / perLine(size));
     const area = rect(room.x + column * (size + 3), room.y + line * (size + SHAPE_GAP), size, size);
@@ -76,7 +66,6 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
         : [];
     return podBox(context, pod, area, [...ring, ...podItem(apps.styleOf(pod), size).draw(0, size / 2)]);
   });
-  return { boxes };
 }
 
 function rowPitch(count: number, { width, height }: Rect): number | undefined {

@@ -32,12 +32,10 @@ export interface ButtonOptions {
   readonly icon?: IconName;
   readonly isPrimary?: boolean;
   readonly size?: number;
-  /** Its spoken name, when the text alone does not say enough. */
-  readonly label?: string;
 }
 
 export function button(id: string, area: Rect, caption: string, action: Action, options: ButtonOptions = {}): Box {
-  const { isPrimary, size = 13, label = caption } = options;
+  const { isPrimary, size = 13 } = options;
   const colour = isPrimary ? ON_BRAND : INK;
   const marks = [
     ground(area, 8, isPrimary ? { fill: BRAND } : CARD),
@@ -46,5 +44,5 @@ export function button(id: string, area: Rect, caption: string, action: Action, 
       text(caption, { size, colour, isBold: true }),
     ]),
   ];
-  return { id, layer: 'control', ...area, marks, label, action };
+  return { id, layer: 'control', ...area, marks, label: caption, action };
 }

@@ -22,8 +22,6 @@ const LAMP_WRONG = '#ff8a75';
 const ON_BAR_SOFT = '#c4cdd8';
 
 export interface NodeOptions extends BoxOptions {
-  /** The reader can pull its plug. */
-  readonly hasPlug?: boolean;
   /** The colour of an outline that points it out. */
   readonly outline?: Colour;
   /** So much of the bar's right end is kept free. */
@@ -73,50 +71,27 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
   return [widestName(sheet, name, 20, shown) <= roomAfter(TEXT.node) ? TEXT.node : '', shown(name)];
 }
 
-/** A name that is too long for one line, broken at its last hyphen. Undefined if there is no need, or it does not help. */
-function inTwoLines(name: string, width: number): readonly [string, string] | undefined {
-  const fits = (words: string): boolean => withType(SMALL, () => widthOf(words, SMALL)) <= width;
-  const end = name.lastIndexOf('-') + 1;
-  const lines = [name.slice(0, end), name.slice(end)] as const;
-  return !fits(name) && reworded(name) === name && lines.every(fits) ? lines : undefined;
-}
-
-/**
- * The bar alone, with a lamp that is green while the node is Ready and not broken. `spare` is kept free at its right
- * end. With `saysKind`, a short bar takes two lines and gives up its lamp to keep the word "Node" and the whole name.
- */
-export function nodeBar(
-  sheet: Sheet,
-  name: string,
-  area: Rect,
-  spare = 0,
-  saysKind = false,
-  isBroken = false,
-): Drawing {
+/** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
+export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Drawing {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;
   const y = area.y + area.height / 2;
-  const hasLamp =
-    area.width - spare >=
-    Math.max(130, Math.min(170, widestName(sheet, name, SMALL, shortHost) + 46), saysKind ? 180 : 0);
+  const hasLamp = area.width - spare >= Math.max(130, Math.min(170, widestName(sheet, name, SMALL, shortHost) + 46));
   const indent = hasLamp ? 38 : 11;
   const width = area.width - indent - spare - (hasLamp ? 6 : 1);
-  // Nobody could see the colour of a lamp from the back row, or on a bar that is too short to have one.
-  const needsWord = sheet.focus.guided?.isPresented || (saysKind && !hasLamp && isOn);
+  // Nobody could see the colour of a lamp from the back row.
+  const { isReady } = nodeStatus(state, name);
   const isWrong =
-    needsWord &&
+    sheet.focus.guided?.isPresented &&
     area.height >= BAR_HEIGHT &&
     state.object(`Node//${name}`) !== undefined &&
-    !nodeStatus(state, name).isReady;
-  const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady && !isBroken ? LAMP_ON : LAMP_WRONG;
+    !isReady;
+  const litLamp = isReady ? LAMP_ON : LAMP_WRONG;
   // Where the word "Node" is being taught, a narrow bar has it in a line of its own.
   const [kind, shownName] = titleOf(sheet, name, width);
-  const isStacked =
-    isWrong || (kind === '' && area.height >= BAR_HEIGHT && (saysKind || sheet.choice('nodes') === 'named'));
+  const isStacked = isWrong || (kind === '' && area.height >= BAR_HEIGHT && sheet.choice('nodes') === 'named');
   const ownName = withType(SMALL, () => nodeName(sheet, name, width));
-  const [upper, lower] = isWrong
-    ? [ownName, 'NotReady']
-    : (saysKind && inTwoLines(ownName, width)) || [TEXT.node, ownName];
+  const [upper, lower] = isWrong ? [ownName, 'NotReady'] : [TEXT.node, ownName];
   const row = { width, align: 'start', colour: ON_NODE_BAR, isName: true } as const;
   const title = isStacked
     ? withType(SMALL, () => [
@@ -131,13 +106,13 @@ export function nodeBar(
         kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR,
       });
   const vents = [0, 1, 2, 3, 4].map((i) => rect(right(area) - spare - 22 - 10 * i, y - 10, 4, 20));
-  const hasVents = isOn && !saysKind && spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
+  const hasVents = isOn && spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
   return [
     box(area, { fill: isOn && !isWrong ? NODE_BAR : DEAD_BAR }),
     hasLamp &&
       (isOn && state.object<Node>(`Node//${name}`)?.spec?.unschedulable
         ? glyph(point(area.x + 21, y), GLYPHS.ban, 24, LAMP_WRONG)
-        : disc(point(area.x + 21, y), 6.5, { fill: lamp })),
+        : disc(point(area.x + 21, y), 6.5, { fill: isOn ? litLamp : NODE_BAR })),
     hasVents && ornament(vents.map((vent) => box(vent, { fill: mix(ON_NODE_BAR, 22, NODE_BAR) }))),
     title,
   ];
@@ -148,23 +123,22 @@ export function addNode(
   sheet: Sheet,
   name: string,
   area: Rect,
-  { hasPlug, outline, spare = 0, ...options }: NodeOptions = {},
+  { outline, spare = 0, ...options }: NodeOptions = {},
 ): Rect {
   const isOn = sheet.state.machine(name)?.powered !== false;
   const bar = rect(area.x, bottom(area) - BAR_HEIGHT, area.width, BAR_HEIGHT);
-  const showsPlug = (hasPlug && sheet.canAct) || !isOn;
   sheet.backdrop(
     `node/${name}`,
     [
       ornament(box({ ...bar, y: bar.y + 4 }, { fill: SHADOW })),
       ornament(box(inset(area, -1.5), { radius: 19, fill: OUTLINE })),
       box(area, { radius: 18, fill: isOn ? TRAY : BAD_SURFACE }),
-      nodeBar(sheet, name, bar, showsPlug ? PLUG_WIDTH : spare),
+      nodeBar(sheet, name, bar, isOn ? spare : PLUG_WIDTH),
       outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
     ],
     { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },
   );
-  if (showsPlug) addNodePlug(sheet, name, bar);
+  if (!isOn) addNodePlug(sheet, name, bar);
   return rect(area.x + 10, area.y + 10, area.width - 20, area.height - BAR_HEIGHT - 20);
 }
 

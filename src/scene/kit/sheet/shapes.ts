@@ -16,7 +16,6 @@ import {
   SYSTEM_COLOUR,
   WARN,
 } from '../colours.ts';
-import type { IconName } from '../drawing/icons.ts';
 import { centre, inset, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour, Paint } from '../scene.ts';
 import { GOOD_SURFACE, pipeColour, SHADOW, WARN_SURFACE } from './colours.ts';
@@ -28,7 +27,6 @@ import {
   type Drawing,
   disc,
   glyph,
-  icon,
   line,
   marksOf,
   ornament,
@@ -113,26 +111,19 @@ export interface PartOptions {
   readonly job?: string;
   /** `acting` is filled with blue, `absent` is not installed, and `down` should run and does not. */
   readonly mode?: 'idle' | 'acting' | 'absent' | 'down';
-  readonly icon?: IconName;
   readonly size?: number;
 }
 
 /** A component of Kubernetes. As on the map, it is quiet unless it acts or is down. */
-export function part(
-  area: Rect,
-  name: string,
-  { job, mode = 'idle', icon: sign, size = BODY }: PartOptions = {},
-): Drawing {
-  const { ink, accent, paint } = partColours(mode);
-  const indent = sign === undefined ? 0 : area.height < 50 ? 38 : 48;
-  const at = sign === undefined ? centre(area) : point(area.x + indent, centre(area).y);
-  const style = { width: area.width - indent - 8, size, colour: ink, isBold: true, align: sign && ('start' as const) };
+export function part(area: Rect, name: string, { job, mode = 'idle', size = BODY }: PartOptions = {}): Drawing {
+  const { ink, paint } = partColours(mode);
+  const at = centre(area);
+  const style = { width: area.width - 8, size, colour: ink, isBold: true };
   const words = job === undefined ? text(at, name, style) : captioned(at, name, job, style);
   return [
     box(inset(area, mode === 'acting' ? -6 : 0), { radius: 20, fill: mix(BRAND, 25, 'transparent') }),
     mode !== 'absent' && ornament(box({ ...area, y: area.y + 4 }, { fill: SHADOW })),
     box(area, { radius: 14, ...paint }),
-    sign && icon(point(area.x + indent / 2 + 2, at.y), sign, area.height < 50 ? 22 : 27, accent),
     mode === 'acting' || mode === 'down' ? words.map((mark) => ({ ...mark, colour: ink })) : words,
   ];
 }
@@ -148,12 +139,11 @@ export function partColours(mode: PartOptions['mode']): { ink: Colour; accent: C
 export function robot(at: Point, size: number, mode: PartOptions['mode'] = 'idle'): Drawing {
   const paint = { fill: mix(mode === 'down' ? SOFT : BRAND, 34, '#ffffff'), stroke: ON_APP, strokeWidth: 2.2 };
   const light = { stroke: mode === 'down' ? '#ff8a75' : '#9ff3ff', strokeWidth: 2.6 };
-  const eye = (x: number): Drawing =>
-    mode === 'down'
-      ? path(`M${x - 3} 0 L${x + 3} 6 M${x + 3} 0 L${x - 3} 6`, light)
-      : mode === 'acting'
-        ? path(`M${x - 3.5} 5 Q${x} -2 ${x + 3.5} 5`, light)
-        : disc(point(x, 3), 3, { fill: light.stroke });
+  const eye = (x: number): Drawing => {
+    if (mode === 'down') return path(`M${x - 3} 0 L${x + 3} 6 M${x + 3} 0 L${x - 3} 6`, light);
+    if (mode === 'acting') return path(`M${x - 3.5} 5 Q${x} -2 ${x + 3.5} 5`, light);
+    return disc(point(x, 3), 3, { fill: light.stroke });
+  };
   const scale = size / 50;
   const head = [
     box(rect(-2, -20, 4, 10), paint),
@@ -186,12 +176,14 @@ const REGULARS = [
   },
 ] as const;
 
+const SHIRT = '#5fcf8f';
+
 /** Somebody who uses an app or the cluster: 44 wide and 62 high around the point, at scale 1. */
-export function person(at: Point, isSad = false, scale = 1, which = 0, shirt: Colour = '#5fcf8f'): Drawing {
+export function person(at: Point, isSad = false, scale = 1, which = 0): Drawing {
   const { skin, hair, style } = REGULARS[which % REGULARS.length] ?? REGULARS[0];
   const outline = { stroke: ON_APP, strokeWidth: 2 };
   return marksOf([
-    path('M-21 44 Q-21 17 0 17 Q21 17 21 44 Z', { ...outline, fill: isSad ? BAD : shirt }),
+    path('M-21 44 Q-21 17 0 17 Q21 17 21 44 Z', { ...outline, fill: isSad ? BAD : SHIRT }),
     disc(point(0, 0), 18, { ...outline, fill: skin }),
     path(style, { ...outline, fill: hair }),
     [-6, 6].map((x) => disc(point(x, 0), 2, { fill: ON_APP })),

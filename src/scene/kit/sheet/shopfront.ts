@@ -32,8 +32,6 @@ export interface Shopfront {
   readonly requests: readonly PastRequest[];
   /** The one whose answer the browser shows. */
   readonly shown: PastRequest | undefined;
-  /** The key of the Service that they call. */
-  readonly service: string | undefined;
 }
 
 export const isWrongPage = ({ body }: PastRequest, wrongPage: string | undefined): boolean =>
@@ -56,8 +54,7 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongP
   const judged = fresh.some(isGood) ? fresh : current;
   const wrong = judged.filter((one) => isWrongPage(one, wrongPage)).length;
   const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / judged.length));
-  // Users who call a URL name no Service, but their requests pass through one.
-  return { percent, pleased, isOutdated, requests, shown, service: users.service ?? requests.at(-1)?.service };
+  return { percent, pleased, isOutdated, requests, shown };
 }
 
 /** What the shop above a lesson's picture says, with which the faces in the picture must agree. */

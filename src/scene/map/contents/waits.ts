@@ -19,7 +19,6 @@ import { outageOf } from './components.ts';
 import { isCutOff } from './node-rules.ts';
 
 export interface Wait {
-  readonly of: 'silence' | 'eviction' | 'back-off' | 'probe' | 'pull' | 'stop' | 'run';
   readonly words: string;
   /** For where the words do not fit. */
   readonly short: string;
@@ -30,7 +29,6 @@ export interface Wait {
 export type Silence = Wait & { readonly seconds: number; readonly most: number };
 
 const silenceFor = (seconds: number, most: number): Silence => ({
-  of: 'silence',
   words: TEXT.waits.silence(seconds, most),
   short: TEXT.waits.seconds(seconds, most),
   share: seconds / most,
@@ -118,7 +116,7 @@ export class Waits {
         ? this.#until('stop', killAt, 1000 * (metadata.deletionGracePeriodSeconds ?? 30))
         : undefined;
     const pull = kubelet.pulls.find((one) => one.pod === key && one.totalBytes > 0);
-    if (pull) return { of: 'pull', words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
+    if (pull) return { words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
     if (look === 'crash-loop' || look === 'failed') return this.#backOff(key, spec.nodeName);
     const probe = kubelet.probes.find((one) => one.pod === key && one.type !== 'liveness' && one.result !== 'success');
     return probe && this.#nextProbe(pod, probe);
@@ -154,13 +152,13 @@ export class Waits {
     if (startedAt + delayMs > now) return this.#until('probe', startedAt + delayMs, delayMs);
     const periodMs = 1000 * (probe.periodSeconds ?? DEFAULT_PROBE_SECONDS);
     const since = last === '' ? startedAt : probedAt;
-    return { of: 'probe', words: TEXT.waits.forProbe, short: '', share: ((now - since) % periodMs) / periodMs };
+    return { words: TEXT.waits.forProbe, short: '', share: ((now - since) % periodMs) / periodMs };
   }
 
   #until(of: 'eviction' | 'back-off' | 'probe' | 'stop' | 'run', at: number, wholeMs: number): Wait {
     const leftMs = Math.max(0, at - this.#sheet.state.now);
     const short = clockText(Math.ceil(leftMs / 1000));
-    return { of, words: TEXT.waits[of](short), short, share: clamp(1 - leftMs / (wholeMs || 1), 0, 1) };
+    return { words: TEXT.waits[of](short), short, share: clamp(1 - leftMs / (wholeMs || 1), 0, 1) };
   }
 }
 

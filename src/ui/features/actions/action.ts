@@ -7,7 +7,6 @@ export interface Action {
   readonly label: string;
   /** `KeyboardEvent.key` values, with `Ctrl+`, `Shift+` or `Alt+` before them; the first is shown. */
   readonly keys?: readonly string[];
-  readonly group: 'time' | 'view' | 'cluster' | 'object' | 'fault';
   /** Its key acts on the selection, whose own menu has the same action. */
   readonly needsTarget?: boolean;
   /** Without a target the selection is meant. */

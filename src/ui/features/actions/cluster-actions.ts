@@ -11,7 +11,6 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
     id: 'delete',
     label: LABELS.delete,
     keys: ['Delete'],
-    group: 'object',
     needsTarget: true,
     enabled: (session, target) =>
       connected(session) && target?.type === 'object' && session.mirror.object(target.key) !== undefined,
@@ -24,7 +23,6 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
   {
     id: 'registry-down',
     label: LABELS['registry-down'],
-    group: 'fault',
     enabled: (session) =>
       connected(session) &&
       !session.mirror.faults.some(({ fault }) => fault.kind === 'image-pull-error' && fault.target === undefined),
@@ -34,7 +32,6 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
     id: 'draw-cut',
     label: LABELS['draw-cut'],
     keys: ['x'],
-    group: 'fault',
     needsTarget: true,
     enabled: (session, target) =>
       connected(session) && (target === null || sideNamed(session.mirror, target) !== undefined),
@@ -46,7 +43,6 @@ export const CLUSTER_ACTIONS: readonly Action[] = [
   {
     id: 'heal-all',
     label: LABELS['heal-all'],
-    group: 'fault',
     enabled: (session) => connected(session) && session.mirror.faults.length + session.mirror.planned.length > 0,
     run: (session) => void attempt(session, { act: 'heal' }),
   },

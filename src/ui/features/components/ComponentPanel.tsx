@@ -7,13 +7,12 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { CLOUD } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
-import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
+import { useSlowComponent } from '../../session/use-slow.ts';
 import { CloudPanel } from '../cloud/CloudPanel.tsx';
 import { AutoscaledNodes } from '../cloud/NodeAutoscaling.tsx';
 import { whenText } from '../panel/numbers.ts';
 import { Facts, Head, Lead, Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import { Why } from '../panel/Why.tsx';
 import { BreakIt } from '../selection/BreakIt.tsx';
 import { Diagnosis } from '../selection/Diagnosis.tsx';
 import { Cni, Containerd, CoreDns, Kindnet, MachineProcess } from './agents.tsx';
@@ -23,7 +22,7 @@ import { ControllerManager } from './controller-manager.tsx';
 import { Etcd, EtcdDown } from './etcd.tsx';
 import { KubeProxy } from './kube-proxy.tsx';
 import { Kubelet } from './kubelet.tsx';
-import { lastActOf } from './last-act.ts';
+import { LastAct } from './LastAct.tsx';
 import { Scheduler } from './scheduler.tsx';
 
 type InternalsOf = {
@@ -124,11 +123,4 @@ function Origin({ process: { component, host, startedAt } }: { readonly process:
       />
     </Section>
   );
-}
-
-/** Why a process did what it did last: it is the newest request of its own that is asked about. */
-function LastAct({ address }: { readonly address: string }) {
-  const { mirror } = useSession();
-  const id = useSlowMirror('messages', () => lastActOf(mirror.messages, address));
-  return id === undefined ? null : <Why target={id} title={TEXT.whyLastAct} />;
 }

@@ -4,13 +4,12 @@ import type { ControllerView } from '../../../model/views/controller-manager.ts'
 import { aboutController } from '../../../scene/kit/about-controller.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
+import { useSlowComponent } from '../../session/use-slow.ts';
 import { selectComponent } from '../../session/view.ts';
 import { whenText } from '../panel/numbers.ts';
 import { Facts, Head, Lead, Note, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import { Why } from '../panel/Why.tsx';
-import { lastActOf } from './last-act.ts';
+import { LastAct } from './LastAct.tsx';
 
 interface ControllerPanelProps {
   /** Of the controller manager that it runs in. */
@@ -68,10 +67,4 @@ function Work({ fields }: { readonly fields: ControllerView }) {
       ]}
     />
   );
-}
-
-function LastAct({ address, controller }: ControllerPanelProps) {
-  const { mirror } = useSession();
-  const id = useSlowMirror('messages', () => lastActOf(mirror.messages, address, controller));
-  return id === undefined ? null : <Why target={id} title={TEXT.whyLastAct} />;
 }

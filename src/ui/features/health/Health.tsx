@@ -2,7 +2,6 @@ import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { HealthLine } from '../../../model/cluster.ts';
 import { newsOf, stillTrue } from '../../../scene/health/summary.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
-import { useSession } from '../../session/context.ts';
 import { useHealth, useMirror } from '../../session/selectors.ts';
 
 let LoadedPanel: (() => ReactNode) | undefined;
@@ -18,9 +17,8 @@ export const OpenHealth = (): ReactNode => LoadedPanel && <LoadedPanel />;
 
 /** How the cluster and its apps are, in a few words. The recorded first frame lacks the words for that. */
 export function Health(): ReactNode {
-  const { mirror } = useSession();
   const lines = useHealth();
-  const isRunning = useMirror('place', () => mirror.run > 0);
+  const isRunning = useMirror('place', (mirror) => mirror.run > 0);
   if (lines.length === 0) return null;
   return (
     <>
@@ -32,8 +30,7 @@ export function Health(): ReactNode {
 
 /** Tells changes to those who do not see the button. After a jump in time or to another run, the old news is withdrawn. */
 function News({ lines }: { readonly lines: readonly HealthLine[] }) {
-  const { mirror } = useSession();
-  const epoch = useMirror('frame', () => mirror.epoch);
+  const epoch = useMirror('frame', (mirror) => mirror.epoch);
   const [news, setNews] = useState('');
   const told = useRef({ lines, epoch });
   useEffect(() => {

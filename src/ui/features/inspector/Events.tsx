@@ -2,7 +2,6 @@ import type { Event } from '../../../model/api/generated/types.ts';
 import type { ObjectRef } from '../../../model/cluster.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
-import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
 import styles from '../panel/object.module.css';
@@ -11,9 +10,8 @@ import { TEXT } from '../panel/text.ts';
 
 /** The API Events about one object, newest last, as `kubectl describe` ends. */
 export function ObjectEvents({ of }: { readonly of: ObjectRef }) {
-  const { mirror } = useSession();
   const now = useSecond();
-  const count = useSlowMirror('kind:Event', () => mirror.countOfKind('Event'));
+  const count = useSlowMirror('kind:Event', (mirror) => mirror.countOfKind('Event'));
   // A repeated Event changes its count and no number of Events: hence the second too.
   const events = useAnswer({ ask: 'events', ref: of }, `${count} ${Math.floor(now / 5000)}`) as
     | readonly Event[]

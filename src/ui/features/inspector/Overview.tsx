@@ -1,6 +1,5 @@
 import { splitKey } from '../../../model/objects/keys.ts';
 import { compareKinds } from '../../../model/objects/kinds.ts';
-import { useSession } from '../../session/context.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { Folded, Head, Lead, ObjectLink, Section } from '../panel/parts.tsx';
@@ -9,8 +8,7 @@ import styles from './panels.module.css';
 
 /** Nothing is selected: what there is to select, objects that the diagram does not draw included. */
 export function Overview() {
-  const { mirror } = useSession();
-  const kinds = useSlowMirror('now', () => mirror.kinds().join(' '))
+  const kinds = useSlowMirror('now', (mirror) => mirror.kinds().join(' '))
     .split(' ')
     .filter((kind) => kind !== '');
   return (

@@ -28,8 +28,7 @@ const KINDS = Object.keys(TEXT.kinds) as readonly Traffic[];
 
 /** The list of messages, newest last. */
 export function Messages() {
-  const { mirror } = useSession();
-  const messages = useSlowMirror('messages', () => mirror.messages);
+  const messages = useSlowMirror('messages', (mirror) => mirror.messages);
   const [filter, setFilter] = useState<Filter>(EVERYTHING);
   const shown = useMemo(() => filtered(messages, filter), [messages, filter]);
   const set = (part: Partial<Filter>): void => setFilter((old) => ({ ...old, ...part }));

@@ -11,7 +11,7 @@ import form from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { say } from '../../session/said.ts';
-import { useMirror } from '../../session/selectors.ts';
+import { useKeysOfKind } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn, senderFor, sendUsersAway, useUsers } from '../../session/users.ts';
 import { select } from '../../session/view.ts';
@@ -52,9 +52,7 @@ export function UsersPanel() {
 
 function Asking({ users }: { readonly users: UsersView | undefined }) {
   const session = useSession();
-  const services = useMirror('kind:Service', () => session.mirror.keysOfKind('Service')).filter(
-    (key) => !isSystemKey(key),
-  );
+  const services = useKeysOfKind('Service').filter((key) => !isSystemKey(key));
   const asked = users?.service === undefined && !users?.isScript ? users?.spec : undefined;
   const [chosen, setService] = useState(asked ? AN_ADDRESS : users?.service);
   const service = chosen === AN_ADDRESS || services.includes(chosen ?? '') ? chosen : services[0];
@@ -63,7 +61,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   );
   const isAddress = service === AN_ADDRESS;
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
-  const pods = useMirror('kind:Pod', () => session.mirror.keysOfKind('Pod')).filter((key) => !isSystemKey(key));
+  const pods = useKeysOfKind('Pod').filter((key) => !isSystemKey(key));
   const [from, setFrom] = useState(users?.spec.from);
   const [client, setClient] = useState(clientOf(users?.spec));
   if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;

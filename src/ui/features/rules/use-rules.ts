@@ -1,6 +1,5 @@
 import type { NodeRules, RuleCounts } from '../../../model/cluster.ts';
 import { useCloud } from '../../session/cloud.ts';
-import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 
@@ -12,7 +11,6 @@ export function useRules(node: string): NodeRules | null | undefined {
 
 /** Their counters, asked for again when time has moved. */
 export function useCounts(node: string): RuleCounts {
-  const { mirror } = useSession();
-  const now = useSlowMirror('now', () => mirror.now);
+  const now = useSlowMirror('now', (mirror) => mirror.now);
   return useAnswer({ ask: 'ruleCounts', node }, now) ?? {};
 }

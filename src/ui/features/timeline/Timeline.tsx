@@ -1,6 +1,5 @@
 import { lazy, type ReactNode } from 'react';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
-import { useSession } from '../../session/context.ts';
 import { useComparison, useIsReady, useMirror, usePreferences } from '../../session/selectors.ts';
 
 const Scrubber = lazy(() => import('./Scrubber.tsx'));
@@ -24,6 +23,5 @@ export function TimelineNotice(): ReactNode {
 }
 
 function useHasHappened(): boolean {
-  const { mirror } = useSession();
-  return useMirror('record', () => mirror.record.messages.length > 0);
+  return useMirror('record', (mirror) => mirror.record.messages.length > 0);
 }

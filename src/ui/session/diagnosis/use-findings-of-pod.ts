@@ -1,14 +1,12 @@
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
-import { useSession } from '../context.ts';
 import { useMirror } from '../selectors.ts';
 import { useAnswer } from '../use-answer.ts';
 import { useDiagnosis } from './use-diagnosis.ts';
 
 /** The diagnosis of a cluster examines only some pods of each workload, so this asks about one. Undefined until it knows. */
 export function useFindingsOfPod(key: string | undefined): readonly Finding[] | undefined {
-  const { mirror } = useSession();
   const { findings, isSecret, isKnown } = useDiagnosis();
-  const version = useMirror(`object:${key}`, () => mirror.object(key ?? '')?.metadata.resourceVersion);
+  const version = useMirror(`object:${key}`, (mirror) => mirror.object(key ?? '')?.metadata.resourceVersion);
   const isAsked = key !== undefined && isKnown && !isSecret;
   const answer = useAnswer(isAsked ? { ask: 'diagnosis', pod: key } : null, `${version} ${JSON.stringify(findings)}`);
   return answer?.findings;

@@ -2,7 +2,6 @@ import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
 import { outlookText } from '../../../scene/health/finding-text.ts';
 import { TEXT } from '../../../scene/health/text.ts';
 import { isHarmful } from '../../../scene/health/what-is-said.ts';
-import { useSession } from '../context.ts';
 import { useMirror } from '../selectors.ts';
 import { usePrognoses } from './use-prognoses.ts';
 
@@ -14,10 +13,9 @@ export interface Prospect {
 
 /** What becomes of a finding if it is left alone, and the repair that has worked in a copy of the cluster. */
 export function useProspect(finding: Finding | undefined): Prospect {
-  const { mirror } = useSession();
   const { outlook, repair } = usePrognoses().find(({ id }) => id === finding?.id) ?? {};
   const hasCause = finding !== undefined && isHarmful(finding) && finding.chain.length > 0;
-  const text = useMirror('now', () =>
+  const text = useMirror('now', (mirror) =>
     hasCause && mirror.isCrowded ? TEXT.noForecast : outlookText(outlook, mirror.now),
   );
   return { outlook: text, repair };

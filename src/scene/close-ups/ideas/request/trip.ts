@@ -37,8 +37,8 @@ const MOST_PODS = 2;
 export const podOf = ({ places, pod }: PastRequest): string | undefined =>
   places.find((place) => place.startsWith('Pod/')) ?? pod;
 
-function portOf({ spec }: Service, { port }: PastRequest, isByNode: boolean): ServicePort | undefined {
-  return spec?.ports?.find((one) => one.port === port || (isByNode && one.nodePort === port));
+function portOf({ spec }: Service, { port }: PastRequest): ServicePort | undefined {
+  return spec?.ports?.find((one) => one.port === port || one.nodePort === port);
 }
 
 export function stageOf(sheet: Sheet, request: PastRequest): Stage {
@@ -48,7 +48,7 @@ export function stageOf(sheet: Sheet, request: PastRequest): Stage {
   const service = sheet.state.object<Service>(serviceOf(sheet, request) ?? '');
   const hasRules = service !== undefined && service.spec?.clusterIP !== 'None';
   if (places.length === 0) return 'before';
-  if (hasRules && portOf(service, request, true) === undefined) return 'port';
+  if (hasRules && portOf(service, request) === undefined) return 'port';
   if (failure?.because === 'rejected' && failure.service !== undefined) return 'pods';
   if (failure?.because === 'nobody-listens' && podOf(request) !== undefined) return 'door';
   return endpoint !== undefined && (taken !== undefined || podOf(request) !== undefined) ? 'way' : 'before';
@@ -80,7 +80,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const reached = stage === 'name' ? undefined : last && podOf(last);
   const app = key === undefined ? calledApp(sheet, last, reached) : undefined;
   const service = meant?.spec?.clusterIP === 'None' || meant?.spec?.type === 'ExternalName' ? undefined : meant;
-  const port = service && ((last && portOf(service, last, true)) ?? service.spec?.ports?.[0]);
+  const port = service && ((last && portOf(service, last)) ?? service.spec?.ports?.[0]);
   const isRedirected =
     typeof port?.targetPort === 'number' && last?.endpoint?.endsWith(`:${port.targetPort}`) === false;
   const isGone = meant === undefined && reached !== undefined && sheet.state.object(reached) === undefined;

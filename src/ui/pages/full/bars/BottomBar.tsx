@@ -2,7 +2,6 @@ import { lazy, type ReactNode } from 'react';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
-import { useSession } from '../../../session/context.ts';
 import { useFollowed } from '../../../session/followed-request.ts';
 import { useMirror, useView } from '../../../session/selectors.ts';
 import { Words } from '../../../stage/Diagram.tsx';
@@ -18,8 +17,7 @@ const INVITATION = { lead: DIAGRAM.idleLead, rest: DIAGRAM.idleRest };
 /** The timeline, the clock, the sentence and one next thing to do. Its height is the same whatever it says. */
 export function BottomBar({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
   // The recorded first frame has neither apps nor the words for their health.
-  const { mirror } = useSession();
-  const isRunning = useMirror('place', () => mirror.run > 0);
+  const isRunning = useMirror('place', (mirror) => mirror.run > 0);
   // A request that is being followed has its own sentence and its own steps.
   const isFollowing = useFollowed() !== null;
   const hasPanel = useView(({ sheet }) => sheet === 'dock');

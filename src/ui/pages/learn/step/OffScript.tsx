@@ -85,7 +85,7 @@ function Instead({ differences, onAfresh }: WayBack & { readonly differences: re
   const explains = isOver && differences.some(({ what }) => what === 'ready' || what === 'served');
   const afresh = isInherited || stop?.tasks === undefined ? onAfresh : undefined;
   return (
-    <div className={styles.instead} data-off-script="">
+    <div className={styles.instead}>
       <Said text={sentencesOn(differences)} />
       {explains && differences[0]?.what !== 'wanted' && differences[0]?.what !== 'exists' && <Said text={trouble} />}
       <Button small icon="history" onClick={afresh ?? (() => void restartStop(session))}>
