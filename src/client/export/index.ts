@@ -1,8 +1,7 @@
 /** Makes files of scenes. It needs no React. Load it with `import()` when the reader asks for an export. */
-export { type PngOptions, pngOf } from './canvas.ts';
-export { FRAME_MS, type MovieFormat, type MovieFrame, type MovieOptions, movieOf } from './movie.ts';
-export type { Look, Theme } from './palette.ts';
-export { type SvgFileOptions, svgOf } from './svg.ts';
+export { pngOf } from './canvas.ts';
+export { FRAME_MS, type MovieFormat, type MovieFrame, movieOf } from './movie.ts';
+export { svgOf } from './svg.ts';
 
 /** A file's name from a title and from what is in it: `rolling-update.mp4`. */
 export function fileNameOf(title: string, { type }: Blob): string {

@@ -80,7 +80,7 @@ const SIGNS: Readonly<Partial<Record<string, IconName>>> = {
   'message-drop': 'warning',
 };
 
-const AGENTS: Readonly<Partial<Record<string, string>>> = {
+export const AGENTS_OF_FAULTS: Readonly<Partial<Record<string, string>>> = {
   'kubelet-stop': 'kubelet',
   'runtime-stop': 'containerd',
   'kube-proxy-stop': 'kube-proxy',
@@ -120,7 +120,7 @@ function placesOf({ fault }: ActiveFault): readonly string[] {
   const [target] = [fault.target ?? []].flat();
   const isElsewhere = [...LINK_FAULTS, 'image-pull-error', 'node-power-off'].includes(fault.kind);
   if (target === undefined || target.includes('/') || isElsewhere) return [];
-  const agent = AGENTS[fault.kind];
+  const agent = AGENTS_OF_FAULTS[fault.kind];
   if (agent !== undefined) return boxesFor(`${agent}@${target}`);
   return target.includes('@') ? boxesFor(target) : [`node/${target}`, target];
 }

@@ -68,7 +68,8 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const shown = later?.after === first ? later.drawn : first;
   const isLarge = shown.scene.boxes.length > MANY_BOXES;
   const isOfRequests = focus.step?.isOfRequests === true && playback.getState().rate > 0;
-  useRedraw(mirror, focus, isOfRequests ? 'calm' : isLarge ? 'large' : 'usual', () => {
+  const paceForSize = isLarge ? 'large' : 'usual';
+  useRedraw(mirror, focus, isOfRequests ? 'calm' : paceForSize, () => {
     try {
       const drawn = draw();
       // React would otherwise render it together with the next frame.

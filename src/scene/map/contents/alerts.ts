@@ -6,6 +6,7 @@ import type { ActiveFault } from '../../../model/state/faults.ts';
 import { brokenText } from '../../../words/first-words.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
+import { AGENTS_OF_FAULTS } from '../../kit/wires.ts';
 import { TEXT } from '../text.ts';
 import { COMPONENT_NAMES, COMPONENTS, type Component, outageOf } from './components.ts';
 
@@ -15,12 +16,6 @@ export interface Alert {
   /** The id of the fault that its button heals. */
   readonly fault?: string;
 }
-
-const AGENTS_OF_FAULTS: Readonly<Partial<Record<string, string>>> = {
-  'kubelet-stop': 'kubelet',
-  'runtime-stop': 'containerd',
-  'kube-proxy-stop': 'kube-proxy',
-};
 
 /** The ids of the boxes that turn red during a fault, if they are drawn. */
 function placesOf({ fault: { kind, target } }: ActiveFault): string[] {

@@ -32,7 +32,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
       <Head
         kicker={namespace === '' ? kind : `${kind} · ${namespace}`}
         title={name}
-        badge={object !== undefined && KindBadge && <KindBadge of={objectKey} />}
+        badge={object !== undefined && KindBadge && <KindBadge of={objectKey} object={object} />}
       >
         <Lead>{about}</Lead>
       </Head>
@@ -40,7 +40,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
         <Gone objectKey={objectKey} />
       ) : (
         <>
-          {Body !== undefined && <Body of={objectKey} />}
+          {Body !== undefined && <Body of={objectKey} object={object} />}
           <Offers objectKey={objectKey} />
           <RelatedObjects objectKey={objectKey} />
           <ShownWhenAsked objectKey={objectKey}>
@@ -49,7 +49,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
           <Effects target={ref} version={object.metadata.resourceVersion} />
           <BreakIt target={target} />
           <ObjectEvents of={ref} />
-          {More !== undefined && <More of={objectKey} />}
+          {More !== undefined && <More of={objectKey} object={object} />}
           <Metadata object={object} />
           <Folded title={TEXT.yaml}>{() => <Yaml objectKey={objectKey} />}</Folded>
         </>

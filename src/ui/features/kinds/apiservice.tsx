@@ -1,15 +1,12 @@
 import type { APIService } from '../../../model/api/generated/types.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, ObjectLink, Section, Warn } from '../panel/parts.tsx';
 import { TEXT } from './extensions/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 
 export const apiService: KindPage = { about: TEXT.about.api, Body };
 
-function Body({ of }: { readonly of: string }) {
-  const given = useObject<APIService>(of);
-  if (given === undefined) return null;
+function Body({ object: given }: SectionProps<APIService>) {
   const { group = '', version, service } = given.spec;
   const trouble = given.status?.conditions?.find(({ status }) => status !== 'True');
   return (

@@ -1,21 +1,19 @@
 import type { CronJob } from '../../../model/api/generated/types.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
-import { useObject, useOwnedBy } from '../../session/selectors.ts';
+import { useOwnedBy } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { Facts, Section } from '../panel/parts.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { Made } from './workloads/Made.tsx';
 import { WORDS } from './workloads/text.ts';
 import { useWorkedOut } from './workloads/use-worked-out.ts';
 
 export const cronJob: KindPage = { about: WORDS.aboutCronJob, Body };
 
-function Body({ of }: { readonly of: string }) {
-  const cron = useObject<CronJob>(of);
-  const jobs = useOwnedBy(cron?.metadata.uid ?? '');
+function Body({ of, object: cron }: SectionProps<CronJob>) {
+  const jobs = useOwnedBy(cron.metadata.uid ?? '');
   const next = useWorkedOut('nextRuns', of);
   const now = useSecond();
-  if (cron === undefined) return null;
   const { spec, status } = cron;
   const last = virtualTime(status?.lastScheduleTime);
   return (

@@ -3,12 +3,12 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { keysOfDefinition } from '../../../scene/kit/summaries.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject, useRevision } from '../../session/selectors.ts';
+import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
 import { TEXT } from './extensions/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { allOf } from './storage/parts.tsx';
 
 export const customResourceDefinition: KindPage = { about: TEXT.about.definition, Body };
@@ -19,11 +19,9 @@ export const customResource: KindPage = { about: TEXT.about.custom, Body: Custom
 /** The YAML below has all of it. */
 const MOST_FIELDS = 12;
 
-function Body({ of }: { readonly of: string }) {
+function Body({ object: definition }: SectionProps<CustomResourceDefinition>) {
   const { mirror } = useSession();
   useRevision();
-  const definition = useObject<CustomResourceDefinition>(of);
-  if (definition === undefined) return null;
   const { group, names, scope, versions } = definition.spec;
   return (
     <>
@@ -62,9 +60,8 @@ function Fields({ version }: { readonly version: CustomResourceDefinitionVersion
   );
 }
 
-function CustomBody({ of }: { readonly of: string }) {
+function CustomBody({ of, object: { spec } }: SectionProps<KubernetesObject & { spec?: unknown }>) {
   const { mirror } = useSession();
-  const { spec } = useObject<KubernetesObject & { spec?: unknown }>(of) ?? {};
   const definition = allOf<CustomResourceDefinition>(mirror, 'CustomResourceDefinition').find((one) =>
     keysOfDefinition(mirror, one).includes(of),
   );

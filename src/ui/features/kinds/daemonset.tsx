@@ -1,8 +1,7 @@
 import type { DaemonSet } from '../../../model/api/generated/types.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
@@ -11,9 +10,7 @@ export const daemonSet: KindPage = {
   Body,
 };
 
-function Body({ of }: { readonly of: string }) {
-  const set = useObject<DaemonSet>(of);
-  if (set === undefined) return null;
+function Body({ object: set }: SectionProps<DaemonSet>) {
   const { spec, status } = set;
   return (
     <>

@@ -1,8 +1,7 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 
@@ -13,9 +12,7 @@ export const deployment: KindPage = {
 
 const REVISION = 'deployment.kubernetes.io/revision';
 
-function Body({ of }: { readonly of: string }) {
-  const deployment = useObject<Deployment>(of);
-  if (deployment === undefined) return null;
+function Body({ object: deployment }: SectionProps<Deployment>) {
   const { spec, status, metadata } = deployment;
   const rolling = spec?.strategy?.rollingUpdate;
   return (

@@ -2,11 +2,10 @@ import type { Endpoint, EndpointSlice } from '../../../model/api/generated/types
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Table } from '../../kit/Table.tsx';
-import { useObject } from '../../session/selectors.ts';
 import styles from '../panel/object.module.css';
 import { Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 
 export const endpointSlice: KindPage = {
@@ -14,9 +13,7 @@ export const endpointSlice: KindPage = {
   Body,
 };
 
-function Body({ of }: { readonly of: string }) {
-  const slice = useObject<EndpointSlice>(of);
-  if (slice === undefined) return null;
+function Body({ object: slice }: SectionProps<EndpointSlice>) {
   return (
     <Section title={TEXT.endpoints}>
       <EndpointTable endpoints={slice.endpoints ?? []} namespace={slice.metadata.namespace ?? ''} />

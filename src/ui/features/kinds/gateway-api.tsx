@@ -21,11 +21,11 @@ import {
 import { splitKey } from '../../../model/objects/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject, useRevision } from '../../session/selectors.ts';
+import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import styles from '../panel/object.module.css';
 import { Facts, Note, ObjectLink, ObjectList, Section, Warn } from '../panel/parts.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 
 const TEXT = catalogue('kinds/gateway', english);
 
@@ -37,10 +37,6 @@ export const GATEWAY_KINDS: Readonly<Record<string, KindPage>> = {
   ReferenceGrant: { about: TEXT.about.referenceGrant, Body: GrantBody },
 };
 
-interface Props {
-  readonly of: string;
-}
-
 function useKeys(kinds: readonly string[], isMeant: (object: KubernetesObject) => boolean): string[] {
   const { mirror } = useSession();
   useRevision();
@@ -49,9 +45,8 @@ function useKeys(kinds: readonly string[], isMeant: (object: KubernetesObject) =
     .filter((key) => isMeant(mirror.object(key) as KubernetesObject));
 }
 
-function ClassBody({ of }: Props) {
-  const { metadata, spec, status } = useObject<GatewayClass>(of) ?? {};
-  const gateways = useKeys(['Gateway'], (one) => isGateway(one) && one.spec.gatewayClassName === metadata?.name);
+function ClassBody({ object: { metadata, spec, status } }: SectionProps<GatewayClass>) {
+  const gateways = useKeys(['Gateway'], (one) => isGateway(one) && one.spec.gatewayClassName === metadata.name);
   return (
     <>
       <Section title={TEXT.controller}>
@@ -65,8 +60,7 @@ function ClassBody({ of }: Props) {
   );
 }
 
-function GatewayBody({ of }: Props) {
-  const { spec, status } = useObject<Gateway>(of) ?? {};
+function GatewayBody({ of, object: { spec, status } }: SectionProps<Gateway>) {
   const proxy = useKeys(['Deployment', 'Service'], (one) => `Gateway/${gatewayServedBy(one)}` === of);
   const routes = useKeys(
     ['HTTPRoute'],
@@ -110,8 +104,7 @@ function GatewayBody({ of }: Props) {
   );
 }
 
-function RouteBody({ of }: Props) {
-  const route = useObject(of);
+function RouteBody({ object: route }: SectionProps) {
   if (!isHttpRoute(route)) return null;
   const { hostnames, rules = [], parentRefs = [] } = route.spec;
   return (
@@ -172,8 +165,8 @@ function Rule({ route, rule }: { readonly route: HTTPRoute; readonly rule: Route
   );
 }
 
-function GrantBody({ of }: Props) {
-  const { from = [], to = [] } = useObject<ReferenceGrant>(of)?.spec ?? {};
+function GrantBody({ object }: SectionProps<ReferenceGrant>) {
+  const { from = [], to = [] } = object.spec ?? {};
   return (
     <Section title={TEXT.grants}>
       <Facts

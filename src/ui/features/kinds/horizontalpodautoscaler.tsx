@@ -3,20 +3,17 @@ import type { HorizontalPodAutoscaler } from '../../../model/api/generated/types
 import { usesOf } from '../../../model/api/workload-status.ts';
 import { blindnessOf } from '../../../words/blindness.ts';
 import { say } from '../../../words/index.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { type Fact, Facts, Note, ObjectLink, Section, Warn } from '../panel/parts.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import styles from './workloads/autoscaler.module.css';
 import { WORDS } from './workloads/text.ts';
 import { useWorkedOut } from './workloads/use-worked-out.ts';
 
 export const horizontalPodAutoscaler: KindPage = { about: WORDS.aboutAutoscaler, Body };
 
-function Body({ of }: { readonly of: string }) {
-  const scaler = useObject<HorizontalPodAutoscaler>(of);
+function Body({ of, object: scaler }: SectionProps<HorizontalPodAutoscaler>) {
   const scaling = useWorkedOut('scalings', of);
-  if (scaler === undefined) return null;
   const { metadata, spec, status } = scaler;
   const { kind, name } = spec.scaleTargetRef;
   const because = blindnessOf(scaler.status?.conditions);

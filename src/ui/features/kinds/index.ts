@@ -1,49 +1,25 @@
 import { GATEWAY_GROUP } from '../../../model/api/gateway.ts';
 import type { KindName } from '../../../model/api/generated/types.ts';
 import { apiService } from './apiservice.tsx';
-import { certificateSigningRequest } from './certificatesigningrequest.ts';
-import { clusterRole } from './clusterrole.ts';
-import { clusterRoleBinding } from './clusterrolebinding.ts';
-import { configMap } from './configmap.ts';
-import { controllerRevision } from './controllerrevision.ts';
 import { cronJob } from './cronjob.tsx';
-import { csiDriver } from './csidriver.ts';
 import { customResource, customResourceDefinition } from './customresourcedefinition.tsx';
 import { daemonSet } from './daemonset.tsx';
 import { deployment } from './deployment.tsx';
-import { endpoints } from './endpoints.ts';
 import { endpointSlice } from './endpointslice.tsx';
-import { event } from './event.ts';
 import { GATEWAY_KINDS } from './gateway-api.tsx';
 import { horizontalPodAutoscaler } from './horizontalpodautoscaler.tsx';
-import { ingress } from './ingress.ts';
-import { ingressClass } from './ingressclass.ts';
 import { job } from './job.tsx';
 import type { KindPage } from './kind.ts';
-import { lease } from './lease.ts';
-import { limitRange } from './limitrange.ts';
-import { namespace } from './namespace.ts';
-import { networkPolicy } from './networkpolicy.ts';
 import { node } from './node.tsx';
 import { persistentVolume } from './persistentvolume.tsx';
 import { persistentVolumeClaim } from './persistentvolumeclaim.tsx';
 import { pod } from './pod.tsx';
-import { podDisruptionBudget } from './poddisruptionbudget.ts';
-import { podTemplate } from './podtemplate.ts';
-import { priorityClass } from './priorityclass.ts';
 import { replicaSet, replicationController } from './replicaset.tsx';
-import { resourceQuota } from './resourcequota.ts';
-import { role } from './role.ts';
-import { roleBinding } from './rolebinding.ts';
-import { runtimeClass } from './runtimeclass.ts';
-import { secret } from './secret.ts';
 import { service } from './service.tsx';
-import { serviceAccount } from './serviceaccount.ts';
 import { statefulSet } from './statefulset.tsx';
 import { storageClass } from './storageclass.tsx';
 import { ABOUT } from './text.ts';
 import { volumeAttachment } from './volumeattachment.tsx';
-import { mutatingWebhookConfiguration, validatingWebhookConfiguration } from './webhooks.ts';
 
 /** The inspector's page for every kind that the API server serves. */
 const KINDS: Readonly<Record<KindName, KindPage>> = {
@@ -58,36 +34,36 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   Pod: pod,
   Service: service,
   EndpointSlice: endpointSlice,
-  Endpoints: endpoints,
-  Ingress: ingress,
-  NetworkPolicy: networkPolicy,
+  Endpoints: { about: ABOUT.endpoints },
+  Ingress: { about: ABOUT.ingress },
+  NetworkPolicy: { about: ABOUT.networkPolicy },
   PersistentVolumeClaim: persistentVolumeClaim,
   PersistentVolume: persistentVolume,
   Node: node,
-  ConfigMap: configMap,
-  Namespace: namespace,
-  CertificateSigningRequest: certificateSigningRequest,
+  ConfigMap: { about: ABOUT.configMap },
+  Namespace: { about: ABOUT.namespace },
+  CertificateSigningRequest: { about: ABOUT.certificateSigningRequest },
   APIService: apiService,
-  ClusterRole: clusterRole,
-  ClusterRoleBinding: clusterRoleBinding,
-  ControllerRevision: controllerRevision,
+  ClusterRole: { about: ABOUT.clusterRole },
+  ClusterRoleBinding: { about: ABOUT.clusterRoleBinding },
+  ControllerRevision: { about: ABOUT.controllerRevision },
   CustomResourceDefinition: customResourceDefinition,
-  CSIDriver: csiDriver,
-  Event: event,
-  IngressClass: ingressClass,
-  Lease: lease,
-  LimitRange: limitRange,
-  PodDisruptionBudget: podDisruptionBudget,
-  PodTemplate: podTemplate,
-  PriorityClass: priorityClass,
-  ResourceQuota: resourceQuota,
-  Role: role,
-  RoleBinding: roleBinding,
-  RuntimeClass: runtimeClass,
-  MutatingWebhookConfiguration: mutatingWebhookConfiguration,
-  ValidatingWebhookConfiguration: validatingWebhookConfiguration,
-  Secret: secret,
-  ServiceAccount: serviceAccount,
+  CSIDriver: { about: ABOUT.csiDriver },
+  Event: { about: ABOUT.event },
+  IngressClass: { about: ABOUT.ingressClass },
+  Lease: { about: ABOUT.lease },
+  LimitRange: { about: ABOUT.limitRange },
+  PodDisruptionBudget: { about: ABOUT.podDisruptionBudget },
+  PodTemplate: { about: ABOUT.podTemplate },
+  PriorityClass: { about: ABOUT.priorityClass },
+  ResourceQuota: { about: ABOUT.resourceQuota },
+  Role: { about: ABOUT.role },
+  RoleBinding: { about: ABOUT.roleBinding },
+  RuntimeClass: { about: ABOUT.runtimeClass },
+  MutatingWebhookConfiguration: { about: ABOUT.mutatingWebhookConfiguration },
+  ValidatingWebhookConfiguration: { about: ABOUT.validatingWebhookConfiguration },
+  Secret: { about: ABOUT.secret },
+  ServiceAccount: { about: ABOUT.serviceAccount },
   StorageClass: storageClass,
   VolumeAttachment: volumeAttachment,
   ValidatingAdmissionPolicy: { about: ABOUT.validatingAdmissionPolicy },

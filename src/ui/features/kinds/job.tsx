@@ -1,25 +1,22 @@
 import type { Job } from '../../../model/api/generated/types.ts';
 import { jobStatusWord } from '../../../model/api/workload-status.ts';
 import { Badge } from '../../kit/Badge.tsx';
-import { useObject, useOwnedBy } from '../../session/selectors.ts';
+import { useOwnedBy } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Meter, Section } from '../panel/parts.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { Made } from './workloads/Made.tsx';
 import { WORDS } from './workloads/text.ts';
 
 export const job: KindPage = { about: WORDS.aboutJob, Body, Badge: JobBadge };
 
-function JobBadge({ of }: { readonly of: string }) {
-  const object = useObject<Job>(of);
+function JobBadge({ object }: SectionProps<Job>) {
   const word = object && jobStatusWord(object);
   return <Badge tone={word === 'Complete' ? 'good' : word?.startsWith('Fail') ? 'bad' : 'neutral'}>{word}</Badge>;
 }
 
-function Body({ of }: { readonly of: string }) {
-  const object = useObject<Job>(of);
-  const pods = useOwnedBy(object?.metadata.uid ?? '');
-  if (object === undefined) return null;
+function Body({ object }: SectionProps<Job>) {
+  const pods = useOwnedBy(object.metadata.uid ?? '');
   const {
     completions,
     parallelism = 1,

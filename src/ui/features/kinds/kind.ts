@@ -1,14 +1,19 @@
 import type { ReactNode } from 'react';
+import type { KubernetesObject } from '../../../model/api/object.ts';
 
-type PanelSection = (props: { /** The object's key. */ readonly of: string }) => ReactNode;
+export interface SectionProps<T = KubernetesObject> {
+  /** The object's key. */
+  readonly of: string;
+  readonly object: T;
+}
 
-/** What the page knows of one kind of object. */
+/** What the page knows of one kind of object. Its sections are shown only while the object exists. */
 export interface KindPage {
   /** What it is, in a sentence or two. */
   readonly about: string;
   /** What the inspector shows of this kind only: below the sentence, and after the story of how it came about. */
-  readonly Body?: PanelSection;
-  readonly More?: PanelSection;
+  Body?(props: SectionProps): ReactNode;
+  More?(props: SectionProps): ReactNode;
   /** Its status, beside its name. */
-  readonly Badge?: PanelSection;
+  Badge?(props: SectionProps): ReactNode;
 }

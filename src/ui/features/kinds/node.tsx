@@ -8,7 +8,7 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
-import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
+import { useMachine, usePodsOnNode } from '../../session/selectors.ts';
 import { AutoscalingOfNode } from '../cloud/NodeAutoscaling.tsx';
 import { LeaseAge } from '../components/kubelet.tsx';
 import { Conditions } from '../panel/Conditions.tsx';
@@ -16,7 +16,7 @@ import { cpuText, spaced } from '../panel/numbers.ts';
 import styles from '../panel/object.module.css';
 import { Chips, ComponentLink, Facts, Meter, Note, ObjectList, Section, Sure, Warn } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 
 export const node: KindPage = {
@@ -28,8 +28,7 @@ export const node: KindPage = {
 
 const readyOf = (node: Node | undefined): string => conditionOf(node, 'Ready')?.status ?? 'Unknown';
 
-function StatusBadge({ of }: { readonly of: string }) {
-  const node = useObject<Node>(of);
+function StatusBadge({ of, object: node }: SectionProps<Node>) {
   const machine = useMachine(splitKey(of).name);
   if (machine?.powered === false) {
     return (
@@ -48,10 +47,8 @@ function StatusBadge({ of }: { readonly of: string }) {
   );
 }
 
-function Body({ of }: { readonly of: string }) {
-  const node = useObject<Node>(of);
+function Body({ of, object: node }: SectionProps<Node>) {
   const { name } = splitKey(of);
-  if (node === undefined) return null;
   const taints = (node.spec?.taints ?? []).map(({ key, value, effect }) => [
     `${key}${value ? `=${value}` : ''}:${effect}`,
     '',
@@ -76,14 +73,13 @@ function Body({ of }: { readonly of: string }) {
   );
 }
 
-function More({ of }: { readonly of: string }) {
-  const node = useObject<Node>(of);
+function More({ of, object: node }: SectionProps<Node>) {
   const { name } = splitKey(of);
   return (
     <>
       <Agents name={name} />
       <PodsHere name={name} />
-      <Conditions of={node?.status?.conditions} />
+      <Conditions of={node.status?.conditions} />
     </>
   );
 }

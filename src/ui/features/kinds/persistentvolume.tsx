@@ -1,19 +1,17 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../model/api/generated/types.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject, useRevision } from '../../session/selectors.ts';
+import { useRevision } from '../../session/selectors.ts';
 import { Facts, Lead, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { Chain, Phase, termsOf } from './storage/parts.tsx';
 import { TEXT } from './storage/text.ts';
 
 export const persistentVolume: KindPage = { about: TEXT.about.volume, Body, Badge: Phase };
 
-function Body({ of }: { readonly of: string }) {
+function Body({ object: volume }: SectionProps<PersistentVolume>) {
   const { mirror } = useSession();
   useRevision();
-  const volume = useObject<PersistentVolume>(of);
-  if (volume === undefined) return null;
   const { namespace, name, uid } = volume.spec.claimRef ?? {};
   const claim = mirror.object<PersistentVolumeClaim>(`PersistentVolumeClaim/${namespace}/${name}`);
   const { phase, message = phase === 'Released' ? TEXT.released : '' } = volume.status ?? {};

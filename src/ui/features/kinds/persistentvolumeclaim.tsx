@@ -2,11 +2,11 @@ import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
 import { podSurroundingsIn, whyUnbound } from '../../../model/pods/why-pod-waits.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject, useRevision } from '../../session/selectors.ts';
+import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Lead, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { allOf, Chain, Phase, termsOf } from './storage/parts.tsx';
 import { TEXT } from './storage/text.ts';
 
@@ -14,11 +14,9 @@ export const persistentVolumeClaim: KindPage = { about: TEXT.about.claim, Body, 
 
 const MOST_VOLUMES = 6;
 
-function Body({ of }: { readonly of: string }) {
+function Body({ object: claim }: SectionProps<PersistentVolumeClaim>) {
   const { mirror } = useSession();
   useRevision();
-  const claim = useObject<PersistentVolumeClaim>(of);
-  if (claim === undefined) return null;
   const volume = mirror.object<PersistentVolume>(`PersistentVolume//${claim.spec.volumeName}`);
   const why = whyOf(mirror, claim);
   return (

@@ -3,7 +3,6 @@ import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
-import { useObject } from '../../session/selectors.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { Conditions } from '../panel/Conditions.tsx';
@@ -12,7 +11,7 @@ import styles from '../panel/object.module.css';
 import { Code, Facts, Folded, Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import { Preemptor, Victims } from '../preemption/Preemption.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { PodVolumes } from './storage/parts.tsx';
 import { ABOUT } from './text.ts';
 import { WhyWaits } from './WhyWaits.tsx';
@@ -37,9 +36,7 @@ const LOOKS: Readonly<Record<PodLook, readonly [Tone, IconName]>> = {
   failed: ['bad', 'cross'],
 };
 
-function StatusBadge({ of }: { readonly of: string }) {
-  const pod = useObject<Pod>(of);
-  if (pod === undefined) return null;
+function StatusBadge({ object: pod }: SectionProps<Pod>) {
   const { look, text } = podState(pod);
   const [tone, icon] = LOOKS[look];
   return (
@@ -50,9 +47,7 @@ function StatusBadge({ of }: { readonly of: string }) {
   );
 }
 
-function Body({ of }: { readonly of: string }) {
-  const pod = useObject<Pod>(of);
-  if (pod === undefined) return null;
+function Body({ of, object: pod }: SectionProps<Pod>) {
   const { spec, status } = pod;
   const { ready, containers, restarts } = podState(pod);
   const node = spec?.nodeName;
@@ -80,9 +75,7 @@ function Body({ of }: { readonly of: string }) {
   );
 }
 
-function More({ of }: { readonly of: string }) {
-  const pod = useObject<Pod>(of);
-  if (pod === undefined) return null;
+function More({ object: pod }: SectionProps<Pod>) {
   const { spec, status, metadata } = pod;
   const node = spec?.nodeName;
   const name = { namespace: metadata.namespace ?? '', pod: metadata.name ?? '' };

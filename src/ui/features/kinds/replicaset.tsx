@@ -1,8 +1,7 @@
 import type { ReplicaSet, ReplicationController } from '../../../model/api/generated/types.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 import { Owned, Selector, Wanted } from './workload.tsx';
 import { WORDS } from './workloads/text.ts';
@@ -14,9 +13,7 @@ export const replicaSet: KindPage = {
 
 export const replicationController: KindPage = { about: WORDS.aboutReplicationController, Body };
 
-function Body({ of }: { readonly of: string }) {
-  const set = useObject<ReplicaSet | ReplicationController>(of);
-  if (set === undefined) return null;
+function Body({ object: set }: SectionProps<ReplicaSet | ReplicationController>) {
   const { spec, status } = set;
   return (
     <>

@@ -6,14 +6,14 @@ import { durationText } from '../../../words/duration.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Table } from '../../kit/Table.tsx';
 import { useSession } from '../../session/context.ts';
-import { useAddresses, useMachine, useObject } from '../../session/selectors.ts';
+import { useAddresses, useMachine } from '../../session/selectors.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 import { PublicAddress } from '../cloud/PublicAddress.tsx';
 import styles from '../panel/object.module.css';
 import { Chips, ComponentLink, Facts, Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import { EndpointTable } from './endpointslice.tsx';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { ABOUT } from './text.ts';
 
 export const service: KindPage = {
@@ -21,9 +21,7 @@ export const service: KindPage = {
   Body,
 };
 
-function Body({ of }: { readonly of: string }) {
-  const service = useObject<Service>(of);
-  if (service === undefined) return null;
+function Body({ of, object: service }: SectionProps<Service>) {
   const { spec, metadata } = service;
   const isHeadless = spec?.clusterIP === 'None';
   return (

@@ -5,20 +5,17 @@ import { storeOf } from '../../../model/objects/object-store.ts';
 import { nodeHolding } from '../../../model/pods/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Note, ObjectList, Section, Warn } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { Selector, Wanted } from './workload.tsx';
 import { isOld, Made, MOST_ROWS } from './workloads/Made.tsx';
 import { WORDS } from './workloads/text.ts';
 
 export const statefulSet: KindPage = { about: WORDS.aboutStatefulSet, Body };
 
-function Body({ of }: { readonly of: string }) {
+function Body({ object: set }: SectionProps<StatefulSet>) {
   const { mirror } = useSession();
-  const set = useObject<StatefulSet>(of);
-  if (set === undefined) return null;
   const {
     metadata: { name, namespace },
     spec,

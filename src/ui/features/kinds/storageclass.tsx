@@ -1,20 +1,18 @@
 import type { PersistentVolume, StorageClass } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { useSession } from '../../session/context.ts';
-import { useObject, useRevision } from '../../session/selectors.ts';
+import { useRevision } from '../../session/selectors.ts';
 import { Facts, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { allOf } from './storage/parts.tsx';
 import { TEXT } from './storage/text.ts';
 
 export const storageClass: KindPage = { about: TEXT.about.class, Body };
 
-function Body({ of }: { readonly of: string }) {
+function Body({ object: given }: SectionProps<StorageClass>) {
   const { mirror } = useSession();
   useRevision();
-  const given = useObject<StorageClass>(of);
-  if (given === undefined) return null;
   const volumes = allOf<PersistentVolume>(mirror, 'PersistentVolume').filter(
     (volume) => volume.spec.storageClassName === given.metadata.name,
   );

@@ -1,15 +1,12 @@
 import type { VolumeAttachment } from '../../../model/api/generated/types.ts';
-import { useObject } from '../../session/selectors.ts';
 import { Facts, ObjectLink, Section, Sure, Warn } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
-import type { KindPage } from './kind.ts';
+import type { KindPage, SectionProps } from './kind.ts';
 import { TEXT } from './storage/text.ts';
 
 export const volumeAttachment: KindPage = { about: TEXT.about.attachment, Body };
 
-function Body({ of }: { readonly of: string }) {
-  const attachment = useObject<VolumeAttachment>(of);
-  if (attachment === undefined) return null;
+function Body({ object: attachment }: SectionProps<VolumeAttachment>) {
   const { spec, status } = attachment;
   const error = status?.detachError ?? status?.attachError;
   return (

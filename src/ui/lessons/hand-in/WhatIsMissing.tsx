@@ -4,6 +4,7 @@ import { isWithheld } from '../../../lessons/format/homework.ts';
 import type { Task } from '../../../lessons/format/lesson.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { missingLinesOf, type Secret } from '../../../lessons/homework/missing-lines.ts';
+import { repeat } from '../../kit/repeat.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from '../homework/text.ts';
@@ -39,19 +40,13 @@ function Unmet({ task, index, secret }: OpenTask & { readonly secret?: Secret })
   const session = useSession();
   const [checks, setChecks] = useState<readonly Check[]>();
   useEffect(() => {
-    let isOver = false;
     const look = async (): Promise<void> => {
-      if (isOver) return;
       const state = lessonStore(session).getState();
       // The marking of the same tasks reports any failure.
       if (!state.isBusy)
         await call(session, 'teaching', 'checks', { ...taskQuestionOf(state), index }).then(setChecks, () => {});
-      setTimeout(look, LOOK_EVERY_MS);
     };
-    void look();
-    return () => {
-      isOver = true;
-    };
+    return repeat(look, LOOK_EVERY_MS);
   }, [session, index]);
   if (checks === undefined) return <p>…</p>;
   const lines = missingLinesOf(checks, task.told, secret);

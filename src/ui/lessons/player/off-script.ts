@@ -1,4 +1,5 @@
 /** Knows whether the present stop's sentences are true of the reader's cluster. */
+
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { ComparisonQuestion, Difference, StopPlace } from '../../../lessons/format/comparison.ts';
@@ -7,6 +8,7 @@ import type { Visit } from '../../../lessons/walk/visits.ts';
 import { SetbackError } from '../../../model/steps/setback.ts';
 import { filled } from '../../../model/steps/steps.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { repeat } from '../../kit/repeat.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -79,21 +81,13 @@ export function useComparing(): void {
   const place = useLesson((state) => (state.isBusy ? undefined : placeOf(state)));
   useEffect(() => {
     if (place === undefined) return;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isOver = false;
-    const again = async (): Promise<void> => {
-      await compareWithScript(session).catch((error) => {
+    const compare = (): Promise<void> =>
+      compareWithScript(session).catch((error) => {
         // The lesson's conclusion must not wait for ever.
         offScriptStore(session).setState({ ...ON_SCRIPT, place }, true);
         if (!(error instanceof SetbackError)) throw error;
       });
-      if (!isOver) timer = setTimeout(again, COMPARE_EVERY_MS);
-    };
-    void again();
-    return () => {
-      isOver = true;
-      clearTimeout(timer);
-    };
+    return repeat(compare, COMPARE_EVERY_MS);
   }, [session, place]);
 }
 

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { LatestCommand, TaskReport } from '../../../lessons/format/calls.ts';
 import { terminalsStore } from '../../features/terminal/terminals.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { repeat } from '../../kit/repeat.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -45,18 +46,10 @@ export function useMarking(isHeld = false, looksAhead = false): void {
     session.source.speed(stopOf(lessonStore(session).getState())?.speed ?? 1);
     // A step that the reader has come back to stands still, or the later steps would be replayed.
     if (!isPast(session.playback.getState())) session.source.play();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isOver = false;
-    const again = async (): Promise<void> => {
-      const began = performance.now();
-      await mark(session, undefined, looksAhead);
-      const tookMs = Math.min(performance.now() - began, 400);
-      if (!isOver) timer = setTimeout(again, Math.max(MARK_EVERY_MS, tookMs / SHARE_OF_TIME));
-    };
-    void again();
+    const pauseAfter = (tookMs: number): number => Math.max(MARK_EVERY_MS, Math.min(tookMs, 400) / SHARE_OF_TIME);
+    const stop = repeat(() => mark(session, undefined, looksAhead), pauseAfter);
     return () => {
-      isOver = true;
-      clearTimeout(timer);
+      stop();
       forgetFiles(session);
       latestStore(session).setState({}, true);
       session.source.speed(speed);

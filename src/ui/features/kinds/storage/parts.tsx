@@ -12,9 +12,9 @@ import { keyIn } from '../../../../model/objects/keys.ts';
 import { claimKeyIn } from '../../../../model/pods/why-pod-waits.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
-import { useObject } from '../../../session/selectors.ts';
 import { placeOf } from '../../../session/volumes.ts';
 import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../panel/parts.tsx';
+import type { SectionProps } from '../kind.ts';
 import { TEXT } from './text.ts';
 
 /** All objects of a kind, as the mirror has them now. */
@@ -30,9 +30,8 @@ const TONES: Readonly<Record<string, Tone>> = {
 };
 
 /** The status of a claim or a volume, as kubectl words it. */
-export function Phase({ of }: { readonly of: string }) {
-  const object = useObject<PersistentVolume | PersistentVolumeClaim>(of);
-  const phase = object?.metadata.deletionTimestamp ? 'Terminating' : (object?.status?.phase ?? '');
+export function Phase({ object }: SectionProps<PersistentVolume | PersistentVolumeClaim>) {
+  const phase = object.metadata.deletionTimestamp ? 'Terminating' : (object.status?.phase ?? '');
   return <Badge tone={TONES[phase]}>{phase}</Badge>;
 }
 

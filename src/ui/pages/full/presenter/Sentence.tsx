@@ -1,7 +1,7 @@
-import { createElement, Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
-import { Prose } from '../../../kit/Prose.tsx';
+import { inTurns, Prose } from '../../../kit/Prose.tsx';
 import { Named } from '../../../stage/Diagram.tsx';
 import styles from './slide.module.css';
 
@@ -27,20 +27,11 @@ const COLOURED =
 
 /** A name such as `kind-worker` stays on one line. */
 const unbroken = (words: string): ReactNode =>
-  createElement(
-    Fragment,
-    null,
-    ...words
-      .split(/(\w+-\w+)/)
-      .map((piece, i) => (i % 2 === 1 ? createElement('span', { style: { whiteSpace: 'nowrap' } }, piece) : piece)),
-  );
+  inTurns(words.split(/(\w+-\w+)/), (name) => <span style={{ whiteSpace: 'nowrap' }}>{name}</span>);
 
 /** The name of a component is blue, as the component is in the picture while it acts. */
 function coloured(words: string): ReactNode {
   const names = COLOURED.map((component) => componentName(component));
-  const style = { color: BRAND, whiteSpace: 'nowrap' };
-  const pieces = words
-    .split(new RegExp(`(?<!-)((?:${names.join('|')})s?)`, 'i'))
-    .map((piece, i) => (i % 2 === 1 ? createElement('span', { style }, piece) : unbroken(piece)));
-  return createElement(Fragment, null, ...pieces);
+  const pieces = words.split(new RegExp(`(?<!-)((?:${names.join('|')})s?)`, 'i'));
+  return inTurns(pieces, (name) => <span style={{ color: BRAND, whiteSpace: 'nowrap' }}>{name}</span>, unbroken);
 }

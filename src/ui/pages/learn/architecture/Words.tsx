@@ -1,21 +1,16 @@
-import { createElement, Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import english from '../../../../languages/en/architecture.json' with { type: 'json' };
 import { type ArchitecturePart, CHAPTERS } from '../../../../model/architecture.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import { Icon } from '../../../kit/icons.tsx';
-import { Prose } from '../../../kit/Prose.tsx';
+import { inTurns, Prose } from '../../../kit/Prose.tsx';
 import type { Shown } from './demos.ts';
 
 export const TEXT = catalogue('architecture', english);
 
 /** Words between double asterisks name a component. */
 export function Sentence({ text }: { readonly text: string }): ReactNode {
-  const plain = (words: string): ReactNode =>
-    createElement(
-      Fragment,
-      null,
-      ...words.split('**').map((piece, i) => (i % 2 ? createElement('b', null, piece) : piece)),
-    );
+  const plain = (words: string): ReactNode => inTurns(words.split('**'), (name) => <b>{name}</b>);
   return <Prose text={text} plain={plain} />;
 }
 

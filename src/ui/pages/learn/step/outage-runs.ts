@@ -1,6 +1,8 @@
 /** The runs of an outage: the first without a fix, and the latest with one. Each is a branch of the cluster's history. */
+
 import type { OutageRun } from '../../../../lessons/format/outage.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { repeat } from '../../../kit/repeat.ts';
 import { report, restartStop } from '../../../lessons/player/runner.ts';
 import { lessonStore, stopDataNow, stopOf } from '../../../lessons/player/store.ts';
 import { forgetFiles, saveFiles } from '../../../lessons/tasks/files.ts';
@@ -94,18 +96,14 @@ async function look(session: Session): Promise<void> {
 
 /** Starts with the healthy cluster, and follows each run until the returned function is called. */
 export function followRuns(session: Session): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let isOver = false;
-  const again = async (): Promise<void> => {
-    await look(session).catch((error) => report(session, error));
-    if (!isOver) timer = setTimeout(again, LOOK_EVERY_MS);
-  };
   const opening = rewind(session);
   openings(session).latest = opening;
-  void opening.then(again);
+  const stop = repeat(async () => {
+    await opening;
+    await look(session).catch((error) => report(session, error));
+  }, LOOK_EVERY_MS);
   return () => {
-    isOver = true;
-    clearTimeout(timer);
+    stop();
     runsStore(session).setState(NO_RUNS, true);
   };
 }
