@@ -26,17 +26,15 @@ import { WireEdge } from './WireEdge.tsx';
 
 export { prepareView } from './use-scene.ts';
 
-const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
-const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
+const Sides = lazy(() => import('./cutting/Sides.tsx'));
+const Outlines = lazy(() => import('./Outlines.tsx'));
 
 const Beside = lazy(() => import('./Beside.tsx'));
 const Tools = lazy(() => import('./Tools.tsx'));
 const Connecting = lazy(() => import('./Connecting.tsx'));
 const PictureLayer = lazy(() => import('./pictures/PictureLayer.tsx'));
-const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
-const RequestLayer = lazy(() =>
-  import('./motion/RequestLayer.tsx').then(({ RequestLayer }) => ({ default: RequestLayer })),
-);
+const TileLayer = lazy(() => import('./tiles/TileLayer.tsx'));
+const RequestLayer = lazy(() => import('./motion/RequestLayer.tsx'));
 
 const NODE_TYPES = { box: BoxNode };
 const EDGE_TYPES = { wire: WireEdge };

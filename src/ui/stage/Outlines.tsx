@@ -5,7 +5,13 @@ import type { Scene } from '../../scene/kit/scene.ts';
 import styles from './TrailLayer.module.css';
 
 /** Outlines the boxes in which a lesson's reader can see the answer to a question. */
-export function Outlines({ scene, names }: { readonly scene: Scene; readonly names: readonly string[] }): ReactNode {
+export default function Outlines({
+  scene,
+  names,
+}: {
+  readonly scene: Scene;
+  readonly names: readonly string[];
+}): ReactNode {
   return (
     <svg className={styles.layer} width={scene.width} height={scene.height} aria-hidden="true">
       {scene.boxes.map(

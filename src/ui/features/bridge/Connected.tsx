@@ -6,7 +6,7 @@ import { bridgeStore } from './link.ts';
 import { TEXT } from './text.ts';
 
 /** Says which real programs talk to the cluster just now; nothing while none does. */
-export function Connected() {
+export default function Connected() {
   const session = useSession();
   const present = useStore(bridgeStore(session), (state) => state.present);
   if (present.length === 0) return null;

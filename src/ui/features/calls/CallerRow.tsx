@@ -2,6 +2,7 @@ import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'rea
 import { type Caller, hostFor } from '../../../model/apps/edit-calls.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import styles from './Calls.module.css';
 import { TEXT } from './text.ts';
 
@@ -94,11 +95,7 @@ export function CallerRow({
           onChange={({ target: { value } }) => (value === OUTSIDE ? setTyping(true) : onChange(value, true))}
         >
           <option value="">{TEXT.add}</option>
-          {others.map((key) => (
-            <option key={key} value={key}>
-              {hostFor(key, namespace)}
-            </option>
-          ))}
+          {optionsOf(others, (key) => hostFor(key, namespace))}
           {workload && <option value={OUTSIDE}>{TEXT.outside}</option>}
         </select>
       )}

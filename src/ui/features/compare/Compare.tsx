@@ -26,7 +26,7 @@ const SIDES: readonly Tab<Side>[] = [
 ];
 
 /** Two clusters on one clock, side by side (on a phone one behind the other), and what differs between them. */
-export function Compare() {
+export default function Compare() {
   const session = useSession();
   const title = useComparison((state) => state.title);
   const other = useComparison((state) => state.other);

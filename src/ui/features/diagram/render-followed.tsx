@@ -2,7 +2,7 @@ import { lazy } from 'react';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import type { DiagramProps } from '../../stage/Diagram.tsx';
 
-const Followed = lazy(() => import('../requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })));
+const Followed = lazy(() => import('../requests/Followed.tsx'));
 
 export const renderFollowed: DiagramProps['renderFollowed'] = (request) => (
   <Boundary isFloating>

@@ -5,6 +5,7 @@ import { annotateCommand } from '../../../model/protocol/annotating.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import styles from './Drill.module.css';
 import { Fold } from './Fold.tsx';
@@ -40,11 +41,7 @@ export function Roles({ survey, say, order, onRun }: RolesProps): ReactNode {
               <Prose>{say.name(key)}</Prose>
               <select id={roleIdOf(key)} name={key} defaultValue={standings[key]?.declaredRole} className={parts.input}>
                 <option value="">{PAGE.roles.undeclared}</option>
-                {DECLARED_ROLES.map((role) => (
-                  <option key={role} value={role}>
-                    {PAGE.roles.names[role]}
-                  </option>
-                ))}
+                {optionsOf(DECLARED_ROLES, (role) => PAGE.roles.names[role])}
               </select>
             </label>
           ))}

@@ -8,6 +8,7 @@ import type { Namer } from '../../../own-app/report/names.ts';
 import { plain } from '../../../own-app/report/words.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
 import { SETTINGS_ID } from './reveal.ts';
@@ -48,11 +49,7 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
     <label>
       {PAGE.form[name]}
       <select name={name} defaultValue={usual} className={parts.input}>
-        {keys.map((key) => (
-          <option key={key} value={key}>
-            {plain(say.name(key))}
-          </option>
-        ))}
+        {optionsOf(keys, (key) => plain(say.name(key)))}
       </select>
     </label>
   );

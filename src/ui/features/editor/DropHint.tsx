@@ -1,6 +1,6 @@
 import styles from './DropZone.module.css';
 import { TEXT } from './text.ts';
 
-export function DropHint() {
+export default function DropHint() {
   return <div className={styles.zone}>{TEXT.dropHere}</div>;
 }

@@ -3,7 +3,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 
-const DropHint = lazy(() => import('./DropHint.tsx').then(({ DropHint }) => ({ default: DropHint })));
+const DropHint = lazy(() => import('./DropHint.tsx'));
 
 /** Says, while files are held over the page, that it takes them. They are opened once `prepare` is done. */
 export function DropZone({ prepare }: { prepare?(): Promise<void> }) {

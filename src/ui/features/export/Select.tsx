@@ -1,5 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import form from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import styles from './export.module.css';
 
 interface SelectProps<Value extends string> {
@@ -26,11 +27,7 @@ export function Select<Value extends string>({
         {label}
       </label>
       <select id={id} className={form.input} value={value} onChange={({ target }) => onChange(target.value as Value)}>
-        {(only ?? (Object.keys(names) as Value[])).map((one) => (
-          <option key={one} value={one}>
-            {names[one]}
-          </option>
-        ))}
+        {optionsOf(only ?? (Object.keys(names) as Value[]), (one) => names[one])}
       </select>
     </span>
   );

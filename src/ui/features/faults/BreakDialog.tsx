@@ -6,6 +6,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import { useSession } from '../../session/context.ts';
 import {
   type BreakForm,
@@ -169,11 +170,7 @@ function KindSelect({ id, kinds, names, value, onChange }: KindSelectProps) {
         if (inGroup.length === 0) return null;
         return (
           <optgroup key={group} label={TEXT.groups[group]}>
-            {inGroup.map((name) => (
-              <option key={name} value={name}>
-                {faultWords(name).title}
-              </option>
-            ))}
+            {optionsOf(inGroup, (name) => faultWords(name).title)}
           </optgroup>
         );
       })}

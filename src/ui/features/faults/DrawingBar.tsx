@@ -11,7 +11,7 @@ import styles from './DrawingBar.module.css';
 import { useFaultKinds } from './kinds.ts';
 
 /** The two sides that are chosen on the diagram, by name, and what cuts between them. */
-export function DrawingBar() {
+export default function DrawingBar() {
   const session = useSession();
   const form = useStore(drawingStore(session), (state) => state.form);
   const kinds = useFaultKinds();

@@ -6,6 +6,7 @@ import { zonesOf } from '../../../model/state/zones.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import { CLOUD_HOST, useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
 import { canCrash } from '../../session/crashable.ts';
@@ -63,9 +64,7 @@ function OneOf({ id, choices, target, onTarget }: Omit<TargetProps, 'on'> & { re
     <div className={styles.narrowed}>
       {isLong && <Narrow of={choices.length} text={asked} onText={ask} />}
       <select id={id} className={parts.input} value={target} onChange={(event) => onTarget(event.target.value)}>
-        {shown.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
+        {optionsOf(shown)}
         {more > 0 && <option disabled>{TEXT.andMore(more)}</option>}
       </select>
     </div>

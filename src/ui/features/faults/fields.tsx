@@ -4,6 +4,7 @@ import { durationText } from '../../../words/duration.ts';
 import { faultWords } from '../../../words/index.ts';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import { type BreakForm, type FaultKinds, kindsFor } from '../../session/fault-form.ts';
 import styles from './faults.module.css';
 
@@ -50,9 +51,7 @@ export function Option({ name, option, form, kinds, onChange }: OptionProps) {
               onChange={(event) => set(event.target.value)}
             >
               <option value="">{TEXT.any}</option>
-              {option.choices?.map((choice) => (
-                <option key={choice}>{choice}</option>
-              ))}
+              {optionsOf(option.choices ?? [])}
             </select>
           )}
         </Field>
@@ -127,11 +126,7 @@ export function TimeField({ label, zero, say, times, value, onChange }: TimeFiel
           onChange={(event) => onChange(Number(event.target.value))}
         >
           <option value={0}>{zero}</option>
-          {times.map((ms) => (
-            <option key={ms} value={ms}>
-              {say(durationText(ms))}
-            </option>
-          ))}
+          {optionsOf(times, (ms) => say(durationText(ms)))}
         </select>
       )}
     </Field>

@@ -51,7 +51,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
           <ObjectEvents of={ref} />
           {More !== undefined && <More of={objectKey} object={object} />}
           <Metadata object={object} />
-          <Folded title={TEXT.yaml}>{() => <Yaml objectKey={objectKey} />}</Folded>
+          <Folded title={TEXT.yaml}>{() => <Yaml object={object} />}</Folded>
         </>
       )}
     </>

@@ -3,6 +3,7 @@ import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { optionsOf } from '../../kit/options.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
@@ -27,7 +28,7 @@ const COMPONENTS = [
 const KINDS = Object.keys(TEXT.kinds) as readonly Traffic[];
 
 /** The list of messages, newest last. */
-export function Messages() {
+export default function Messages() {
   const messages = useSlowMirror('messages', (mirror) => mirror.messages);
   const [filter, setFilter] = useState<Filter>(EVERYTHING);
   const shown = useMemo(() => filtered(messages, filter), [messages, filter]);
@@ -41,11 +42,7 @@ export function Messages() {
           onChange={(event) => set({ component: event.target.value })}
         >
           <option value="">{TEXT.all}</option>
-          {COMPONENTS.map((component) => (
-            <option key={component} value={component}>
-              {componentName(component)}
-            </option>
-          ))}
+          {optionsOf(COMPONENTS, componentName)}
         </select>
         <select
           aria-label={TEXT.kind}
@@ -53,11 +50,7 @@ export function Messages() {
           onChange={(event) => set({ traffic: event.target.value as Filter['traffic'] })}
         >
           <option value="">{TEXT.allKinds}</option>
-          {KINDS.map((kind) => (
-            <option key={kind} value={kind}>
-              {TEXT.kinds[kind]}
-            </option>
-          ))}
+          {optionsOf(KINDS, (kind) => TEXT.kinds[kind])}
         </select>
         <input
           type="search"

@@ -1,7 +1,9 @@
 /** How the users behave as clients: how long they wait, whether they try again, and whether they keep connections. */
+
 import type { UsersSpec } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import form from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import { PANEL } from './panel-text.ts';
 import styles from './requests.module.css';
 import { TEXT } from './text.ts';
@@ -99,17 +101,12 @@ interface ChoiceProps {
 }
 
 export function Choice({ label, value, values, name = String, onChange }: ChoiceProps) {
+  const offered = [...new Set([...values, value])].sort((a, b) => a - b);
   return (
     <label className={styles.field}>
       {label}
       <select className={form.input} value={value} onChange={({ target }) => onChange(Number(target.value))}>
-        {[...new Set([...values, value])]
-          .sort((a, b) => a - b)
-          .map((one) => (
-            <option key={one} value={one}>
-              {name(one)}
-            </option>
-          ))}
+        {optionsOf(offered, name)}
       </select>
     </label>
   );

@@ -51,7 +51,7 @@ function useKeys(move: (by: number) => void): void {
 }
 
 /** A request, or one of the calls that it has led to. */
-export function Followed({ request }: { readonly request: FollowedRequest }) {
+export default function Followed({ request }: { readonly request: FollowedRequest }) {
   const [call, setCall] = useState<FollowedRequest>();
   if (call !== undefined && call !== request)
     return <Path key={call.id} request={call} follow={setCall} goBack={() => setCall(request)} />;

@@ -8,6 +8,7 @@ import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
+import { optionsOf } from '../../kit/options.tsx';
 import { useSession } from '../../session/context.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { say } from '../../session/said.ts';
@@ -62,6 +63,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
   const isAddress = service === AN_ADDRESS;
   const [rate, setRate] = useState(users?.spec.perSecond ?? 10);
   const pods = useKeysOfKind('Pod').filter((key) => !isSystemKey(key));
+  const nodes = session.mirror.keysOfKind('Node').map((key) => splitKey(key).name);
   const [from, setFrom] = useState(users?.spec.from);
   const [client, setClient] = useState(clientOf(users?.spec));
   if (service === undefined) return <Section title={TEXT.ask}>{TEXT.noService}</Section>;
@@ -71,11 +73,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
         <label className={styles.field}>
           {TEXT.to}
           <select className={form.input} value={service} onChange={(event) => setService(event.target.value)}>
-            {services.map((key) => (
-              <option key={key} value={key}>
-                {key.replace(/^Service\/(default\/)?/, '')}
-              </option>
-            ))}
+            {optionsOf(services, (key) => key.replace(/^Service\/(default\/)?/, ''))}
             <option value={AN_ADDRESS}>{TEXT.anAddress}</option>
           </select>
         </label>
@@ -109,13 +107,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
             value={from ?? senderFor(session.mirror, service)}
             onChange={(event) => setFrom(event.target.value)}
           >
-            {['outside', ANY_NODE, ...session.mirror.keysOfKind('Node').map((key) => splitKey(key).name), ...pods].map(
-              (place) => (
-                <option key={place} value={place}>
-                  {place === 'outside' ? TEXT.outside : place === ANY_NODE ? TEXT.anyNode : TEXT.place(place)}
-                </option>
-              ),
-            )}
+            {optionsOf(['outside', ANY_NODE, ...nodes, ...pods], senderName)}
           </select>
         </label>
       </div>
@@ -225,4 +217,9 @@ function Shares({ title, rows }: { readonly title: string; readonly rows: readon
       </tbody>
     </table>
   );
+}
+
+function senderName(place: string): string {
+  if (place === 'outside') return TEXT.outside;
+  return place === ANY_NODE ? TEXT.anyNode : TEXT.place(place);
 }

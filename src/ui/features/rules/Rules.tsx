@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import type { Selection } from '../../../model/state/selection.ts';
 import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import panel from '../../kit/Panel.module.css';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
@@ -32,7 +33,7 @@ const chooseNode = (nodes: readonly string[], ...wanted: (string | undefined)[])
   nodes[0];
 
 /** Packet filter rules and routes of one node. */
-export function Rules(): ReactNode {
+export default function Rules(): ReactNode {
   const session = useSession();
   const { mirror } = session;
   const nodes = useKeysOfKind('Node').map((key) => key.slice('Node//'.length));
@@ -98,9 +99,7 @@ function NodeSelect({ label, nodes, node, onNode }: NodeSelectProps): ReactNode 
   if (node === undefined) return null;
   return (
     <select aria-label={label} value={node} onChange={(event) => onNode(event.target.value)}>
-      {nodes.map((name) => (
-        <option key={name}>{name}</option>
-      ))}
+      {optionsOf(nodes)}
     </select>
   );
 }

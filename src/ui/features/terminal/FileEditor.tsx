@@ -24,7 +24,7 @@ interface FileEditorProps {
 const FRESH_OBJECT = /^# Please edit.*\n#.*\n#.*\n#\n(?!#)/;
 
 /** The page's editor for one file, such as the one that `vi`, `nano` or `kubectl edit` has opened. */
-export function FileEditor({ id, path, text, marked, onLeave }: FileEditorProps) {
+export default function FileEditor({ id, path, text, marked, onLeave }: FileEditorProps) {
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const save = useRef(() => {});

@@ -16,7 +16,7 @@ import { act, followEngine, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 import { takeTypedAhead } from './type-ahead.ts';
 
-export const FileEditor = lazy(() => import('./FileEditor.tsx').then(({ FileEditor }) => ({ default: FileEditor })));
+export const FileEditor = lazy(() => import('./FileEditor.tsx'));
 
 /** xterm.js measures its letters once; without the font it takes the system's. */
 const font = document.fonts.load('1em "JetBrains Mono"').catch(() => []);

@@ -11,7 +11,7 @@ import { Painter, type Shown } from './painter.ts';
 import { TEXT } from './text.ts';
 
 /** One lane per component, marks for acts and faults, the present at the right; a strip of its own height. */
-export function Lanes() {
+export default function Lanes() {
   const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter>(undefined);

@@ -10,7 +10,7 @@ import styles from './PastNotice.module.css';
 import { TEXT } from './text.ts';
 
 /** Says that what is shown is not the newest moment, and that an act has begun a branch. */
-export function PastNotice() {
+export default function PastNotice() {
   const isPast = useIsPast();
   const isAtBeat = useIsAtBeat();
   return (

@@ -3,8 +3,8 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useComparison, useIsReady, useMirror, usePreferences } from '../../session/selectors.ts';
 
 const Scrubber = lazy(() => import('./Scrubber.tsx'));
-const PastNotice = lazy(() => import('./PastNotice.tsx').then(({ PastNotice }) => ({ default: PastNotice })));
-const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: Lanes })));
+const PastNotice = lazy(() => import('./PastNotice.tsx'));
+const Lanes = lazy(() => import('./Lanes.tsx'));
 
 /** The run on one thin line. Its scripts wait for the cluster, because they would delay the diagram's. */
 export function Timeline(): ReactNode {

@@ -19,7 +19,7 @@ import { TEXT } from './text.ts';
 import { Waterfall } from './Waterfall.tsx';
 
 /** Who spent how long on what: the trace of an object or a message, from its beginning on. */
-export function Trace() {
+export default function Trace() {
   const session = useSession();
   const traced = useView((state) => state.traced);
   const selected = useView(({ selection }) => JSON.stringify(targetOf(selection)));

@@ -22,14 +22,12 @@ import styles from './Guide.module.css';
 import { Step } from './Step.tsx';
 import { isUnsolved } from './unsolved.ts';
 
-const TasksInGuide = lazy(() =>
-  import('../tasks/TasksInGuide.tsx').then(({ TasksInGuide }) => ({ default: TasksInGuide })),
-);
+const TasksInGuide = lazy(() => import('../tasks/TasksInGuide.tsx'));
 
-const ShownWork = lazy(() => import('../homework/ShownWork.tsx').then(({ ShownWork }) => ({ default: ShownWork })));
+const ShownWork = lazy(() => import('../homework/ShownWork.tsx'));
 
 /** Any lesson beside the full stage, and what a teacher does with its file. */
-export function OpenLesson() {
+export default function OpenLesson() {
   const session = useSession();
   const state = useLesson((all) => all);
   const { lesson, index, visits } = state;

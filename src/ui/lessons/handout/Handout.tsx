@@ -18,7 +18,7 @@ const FLOWING = `html, body, body > div:first-child { height: auto; overflow: vi
 @page { margin: 14mm }`;
 
 /** A lesson as a page to print. Without a `lesson` it is the one that the address names. */
-export function Handout({ lesson: given }: { readonly lesson?: Lesson }): ReactNode {
+export default function Handout({ lesson: given }: { readonly lesson?: Lesson }): ReactNode {
   useStyleSheet(FLOWING);
   // Paper is white, whatever theme the reader has.
   useLayoutEffect(() => {

@@ -14,7 +14,7 @@ import { TEXT } from './text.ts';
 /** The column is still scrolled to “Mark homework…”, at its end. */
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
-export function ShownWork(): ReactNode {
+export default function ShownWork(): ReactNode {
   const session = useSession();
   const { of, rows, shown } = useStore(markingStore(session));
   const run = useMirror('place', () => session.mirror.run);

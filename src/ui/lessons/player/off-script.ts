@@ -81,7 +81,7 @@ export function useComparing(): void {
   const place = useLesson((state) => (state.isBusy ? undefined : placeOf(state)));
   useEffect(() => {
     if (place === undefined) return;
-    const compare = (): Promise<void> =>
+    const compare = (): Promise<unknown> =>
       compareWithScript(session).catch((error) => {
         // The lesson's conclusion must not wait for ever.
         offScriptStore(session).setState({ ...ON_SCRIPT, place }, true);

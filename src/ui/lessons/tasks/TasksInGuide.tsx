@@ -13,7 +13,7 @@ import { TEXT } from './text.ts';
 import { useMarking } from './use-marking.ts';
 
 /** The tasks of the present stop in the full page's guide. Its files are edited in the panel below the diagram. */
-export function TasksInGuide() {
+export default function TasksInGuide() {
   const session = useSession();
   const stop = useLesson(stopOf);
   useMarking();

@@ -7,6 +7,7 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { offerOf } from '../../kit/offer.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import styles from './ClassDialog.module.css';
@@ -106,9 +107,7 @@ function Running({ name }: { readonly name: string }) {
               value={page}
               onChange={({ target }) => setPage(target.value)}
             >
-              {pages.map((one) => (
-                <option key={one}>{one}</option>
-              ))}
+              {optionsOf(pages)}
             </select>
           )}
           <StorageWarning work="class" />

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import {
   type FromNotes,
   MOVE_KEYS,
@@ -89,9 +90,7 @@ function Script({ notes: { stops, index, text, coming, isBlank, isDetour } }: { 
           value={names[index]}
           onChange={({ target }) => channelOf(session).say?.({ type: 'stop', index: target.selectedIndex })}
         >
-          {names.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
+          {optionsOf(names)}
         </select>
       )}
       {isDetour && <Button onClick={() => move(session, 'return')}>{NOTES.returnTo(index + 1)}</Button>}

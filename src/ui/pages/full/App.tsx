@@ -37,16 +37,12 @@ supportLessons(LESSON_SUPPORT);
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
 );
-const Guide = lazy(() =>
-  import('../../lessons/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
-);
-const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
-const DrawingBar = lazy(() =>
-  import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
-);
-const ContextMenu = lazy(() => import('./ContextMenu.tsx').then(({ ContextMenu }) => ({ default: ContextMenu })));
+const Guide = lazy(() => import('../../lessons/guide/OpenLesson.tsx'));
+const Presenter = lazy(() => import('./presenter/Presenter.tsx'));
+const DrawingBar = lazy(() => import('../../features/faults/DrawingBar.tsx'));
+const ContextMenu = lazy(() => import('./ContextMenu.tsx'));
 const Furniture = lazy(() => import('../learn/step/Furniture.tsx'));
-const Compare = lazy(() => import('../../features/compare/Compare.tsx').then(({ Compare }) => ({ default: Compare })));
+const Compare = lazy(() => import('../../features/compare/Compare.tsx'));
 
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
 export function App({ addressProblems }: { readonly addressProblems: readonly string[] }) {

@@ -22,7 +22,7 @@ import { TEXT } from './parts/text.ts';
 const PART_WEIGHT = 60;
 
 /** What can be done with the thing under the pointer; opened with `view.setState({ contextMenu })`. */
-export function ContextMenu() {
+export default function ContextMenu() {
   const session = useSession();
   const menu = useView((state) => state.contextMenu);
   const root = useRef<HTMLDivElement>(null);

@@ -29,7 +29,7 @@ interface ExamProps {
 }
 
 /** While an exam runs there are only its tasks and a terminal. The picture comes with the result. */
-export function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
+export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
   const attempt = useAttempt(exam);
   const { shown, marks, endedAt } = attempt ?? {};
   const task = exam.tasks[shown ?? -1];

@@ -24,7 +24,7 @@ import { TEXT } from './text.ts';
 const pageSession = createSession(createWorkerSource());
 
 /** The homework of a student's link or of a SCORM package. */
-export function Homework() {
+export default function Homework() {
   return (
     <SessionContext value={pageSession}>
       <Opened />

@@ -14,12 +14,10 @@ import { TEXT } from './text.ts';
 let Playing: ComponentType<PlayingProps> = lazy(() =>
   import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })),
 );
-const Architecture = lazy(() =>
-  import('./architecture/Architecture.tsx').then(({ Architecture }) => ({ default: Architecture })),
-);
-const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })));
-const Handout = lazy(() => import('../../lessons/handout/Handout.tsx').then(({ Handout }) => ({ default: Handout })));
-const Homework = lazy(() => import('./Homework.tsx').then(({ Homework }) => ({ default: Homework })));
+const Architecture = lazy(() => import('./architecture/Architecture.tsx'));
+const Review = lazy(() => import('./Review.tsx'));
+const Handout = lazy(() => import('../../lessons/handout/Handout.tsx'));
+const Homework = lazy(() => import('./Homework.tsx'));
 
 function onHash(changed: () => void): () => void {
   addEventListener('hashchange', changed);

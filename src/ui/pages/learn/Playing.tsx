@@ -34,7 +34,7 @@ import { Step } from './step/Step.tsx';
 import { TEXT } from './text.ts';
 import { Unfinished } from './Unfinished.tsx';
 
-const ExamPage = lazy(() => import('./Exam.tsx').then(({ ExamPage }) => ({ default: ExamPage })));
+const ExamPage = lazy(() => import('./Exam.tsx'));
 
 export interface PlayingProps {
   readonly data: PageData;

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { DIFFICULTIES, DOMAINS, type Domain, TOPICS } from '../../../lessons/format/curriculum.ts';
+import { optionsOf } from '../../kit/options.tsx';
 import { TEXT as LESSON } from '../../lessons/player/text.ts';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
 import { Done } from './Done.tsx';
@@ -23,20 +24,17 @@ export function Practise({ catalogue, lessons }: { readonly catalogue: Catalogue
           {PRACTICE.difficulty}
           <select value={difficulty} onChange={({ target }) => setDifficulty(target.value)}>
             <option value="">{PRACTICE.any}</option>
-            {DIFFICULTIES.map((one) => (
-              <option key={one} value={one}>
-                {PRACTICE.difficulties[one]}
-              </option>
-            ))}
+            {optionsOf(DIFFICULTIES, (one) => PRACTICE.difficulties[one])}
           </select>
         </label>
         <label>
           {PRACTICE.domain}
           <select value={domain} onChange={({ target }) => setDomain(target.value)}>
             <option value="">{PRACTICE.any}</option>
-            {(Object.keys(DOMAINS) as Domain[]).map((one) => (
-              <option key={one} value={one}>{`${one.split('/')[0]?.toUpperCase()}: ${PRACTICE.domains[one]}`}</option>
-            ))}
+            {optionsOf(
+              Object.keys(DOMAINS) as Domain[],
+              (one) => `${one.split('/')[0]?.toUpperCase()}: ${PRACTICE.domains[one]}`,
+            )}
           </select>
         </label>
         <small aria-live="polite">{PRACTICE.shown(shown.length)}</small>

@@ -22,7 +22,7 @@ function questionsOf(id: string, { stops }: Lesson) {
 }
 
 /** Questions of a lesson, days later and without the picture. */
-export function Review({ id, lesson }: { readonly id: string; readonly lesson: Lesson }) {
+export default function Review({ id, lesson }: { readonly id: string; readonly lesson: Lesson }) {
   const [asked] = useState(() => questionsOf(id, lesson));
   const [given, setGiven] = useState<readonly number[]>([]);
   const missedOf = (choices: readonly number[]): number[] =>

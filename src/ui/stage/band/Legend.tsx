@@ -5,9 +5,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import styles from './Legend.module.css';
 
-export const LegendPanel = lazy(() =>
-  import('./LegendPanel.tsx').then(({ LegendPanel }) => ({ default: LegendPanel })),
-);
+export const LegendPanel = lazy(() => import('./LegendPanel.tsx'));
 
 /** The legend's button, and what it opens. */
 export function Legend() {

@@ -45,7 +45,7 @@ function Switch({ icon, label, preference }: SwitchProps) {
 }
 
 /** What the shapes mean, and what else can be shown. */
-export function LegendPanel() {
+export default function LegendPanel() {
   const showsMap = drawsMap(useDrawnView());
   return (
     <section className={styles.legend} aria-label={TEXT.legend}>

@@ -11,7 +11,7 @@ import styles from './cutting.module.css';
 import { Stroke } from './Stroke.tsx';
 
 /** Marks the two sides of a cut while they are chosen, by outline and letter. */
-export function Sides({ scene }: { readonly scene: Scene }): ReactNode {
+export default function Sides({ scene }: { readonly scene: Scene }): ReactNode {
   const session = useSession();
   const form = useStore(drawingStore(session), (state) => state.form);
   const stage = useFlowStore(({ domNode }) => domNode);

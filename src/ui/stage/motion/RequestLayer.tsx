@@ -7,7 +7,7 @@ import styles from './MotionLayer.module.css';
 import { RequestPainter } from './request-painter.ts';
 
 /** The users' requests, on a canvas over the diagram. It asks for an animation frame only when it has something to paint. */
-export function RequestLayer({ scene }: { readonly scene: Scene }): ReactNode {
+export default function RequestLayer({ scene }: { readonly scene: Scene }): ReactNode {
   const session = useSession();
   const holder = useRef<HTMLDivElement>(null);
   const show = useRef<(scene: Scene) => void>(undefined);

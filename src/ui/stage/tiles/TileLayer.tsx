@@ -26,7 +26,7 @@ import type { Camera } from '../use-camera.ts';
 import { TilePainter } from './painter.ts';
 import styles from './TileLayer.module.css';
 
-export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
+export default function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
   const pointing = pointingStore(useSession());
   const selected = useView(({ selection }) => selectedNode(selection));
   // The lens keeps the node that was pointed at last, until another one is selected.

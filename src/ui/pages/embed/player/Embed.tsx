@@ -29,8 +29,8 @@ const Control = lazy(() =>
 const Question = lazy(() =>
   import('../../../lessons/player/Question.tsx').then(({ Question }) => ({ default: Question })),
 );
-const Exercise = lazy(() => import('./Exercise.tsx').then(({ Exercise }) => ({ default: Exercise })));
-const Sketch = lazy(() => import('./Sketch.tsx').then(({ Sketch }) => ({ default: Sketch })));
+const Exercise = lazy(() => import('./Exercise.tsx'));
+const Sketch = lazy(() => import('./Sketch.tsx'));
 
 interface EmbedProps {
   readonly director: Director;

@@ -11,7 +11,7 @@ const Terminal = lazy(() =>
 );
 
 /** The goal or the tasks of a stop, beside a terminal to do them in. */
-export function Exercise({ stop: { goal, tasks } }: { readonly stop: Stop }) {
+export default function Exercise({ stop: { goal, tasks } }: { readonly stop: Stop }) {
   useMarking();
   return (
     <div className={styles.exercise}>

@@ -8,7 +8,7 @@ import styles from './Embed.module.css';
 import { pictureNow } from './events.ts';
 
 /** In a frame too low for the diagram the story is told on the picture that stood there before Play. */
-export function Sketch({ title, options }: { readonly title: string; readonly options: EmbedOptions }) {
+export default function Sketch({ title, options }: { readonly title: string; readonly options: EmbedOptions }) {
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -24,9 +24,7 @@ import styles from './TopBar.module.css';
 /** In a narrower window the breadcrumb stands on the stage, and notices below the bar. */
 export const WIDE_BAR = '(min-width: 1200px)';
 
-const Connected = lazy(() =>
-  import('../../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
-);
+const Connected = lazy(() => import('../../../features/bridge/Connected.tsx'));
 
 interface TopBarProps {
   /** Undefined without a lesson. */

@@ -16,13 +16,11 @@ const PANELS = {
       default: CoachedTerminal,
     })),
   ),
-  yaml: lazy(() => import('./YamlPanel.tsx').then(({ YamlPanel }) => ({ default: YamlPanel }))),
+  yaml: lazy(() => import('./YamlPanel.tsx')),
   events: lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events }))),
-  messages: lazy(() =>
-    import('../../../features/messages/Messages.tsx').then(({ Messages }) => ({ default: Messages })),
-  ),
-  rules: lazy(() => import('../../../features/rules/Rules.tsx').then(({ Rules }) => ({ default: Rules }))),
-  trace: lazy(() => import('../../../features/trace/Trace.tsx').then(({ Trace }) => ({ default: Trace }))),
+  messages: lazy(() => import('../../../features/messages/Messages.tsx')),
+  rules: lazy(() => import('../../../features/rules/Rules.tsx')),
+  trace: lazy(() => import('../../../features/trace/Trace.tsx')),
 } satisfies Record<DockTab, unknown>;
 
 const TABS = (Object.keys(PANELS) as DockTab[]).map((id) => ({ id, label: TEXT.tabs[id] }));

@@ -6,7 +6,7 @@ import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 
 /** The files of a lesson's step while it has any, unless the editor was given another text since; otherwise the editor. */
-export function YamlPanel() {
+export default function YamlPanel() {
   const hasFiles = useStore(filesStore(useSession()), ({ files }) => files.length > 0);
   const isGiven = useView(({ editorText }) => editorText !== null);
   return hasFiles && !isGiven ? <ManifestEditor /> : <Editor />;

@@ -41,7 +41,7 @@ interface PresenterProps {
 }
 
 /** The arrangement for a room: full screen, a sentence and one large thing below it. Driven by keys or a clicker. */
-export function Presenter({ comparison, below, details }: PresenterProps) {
+export default function Presenter({ comparison, below, details }: PresenterProps) {
   const session = useSession();
   const element = useRef<HTMLElement>(null);
   const { isBlank, isSkipping = false, tool, spot } = useStore(wallStore(session));

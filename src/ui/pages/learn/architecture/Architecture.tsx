@@ -20,7 +20,7 @@ const session = createSession(createWorkerSource());
 const demos = new Demos(session);
 
 /** The architecture with its working cluster. The address names the chosen part, as in `#scheduler`. */
-export function Architecture(): ReactNode {
+export default function Architecture(): ReactNode {
   return (
     <SessionContext value={session}>
       <main className="architecture">

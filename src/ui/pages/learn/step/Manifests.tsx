@@ -4,6 +4,7 @@ import { splitKey } from '../../../../model/objects/keys.ts';
 import { kindsWhere } from '../../../../model/objects/kinds.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
+import { optionsOf } from '../../../kit/options.tsx';
 import { ObjectEditor, replaceCommand } from '../../../lessons/tasks/ObjectEditor.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useNow, useView } from '../../../session/selectors.ts';
@@ -40,7 +41,7 @@ interface ManifestsProps {
 }
 
 /** An editor for the objects of the broken app. It shows the one that is selected in the picture or in its list. */
-export function Manifests({ mark, onOpenTerminal }: ManifestsProps): ReactNode {
+export default function Manifests({ mark, onOpenTerminal }: ManifestsProps): ReactNode {
   const session = useSession();
   useNow(1000);
   const chosen = useView(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
@@ -59,9 +60,7 @@ export function Manifests({ mark, onOpenTerminal }: ManifestsProps): ReactNode {
       <label>
         {TEXT.panels.object}
         <select value={shown} onChange={({ target }) => selectObject(session, target.value)}>
-          {keys.map((key) => (
-            <option key={key} value={key}>{`${splitKey(key).kind} ${splitKey(key).name}`}</option>
-          ))}
+          {optionsOf(keys, (key) => `${splitKey(key).kind} ${splitKey(key).name}`)}
         </select>
       </label>
       <ObjectEditor key={shown} objectKey={shown} mark={mark} />

@@ -25,7 +25,7 @@ import { useFocus } from './use-focus.ts';
 
 const FASTER = 10;
 
-export function OutageCard({
+export default function OutageCard({
   stop,
   outage,
   tools,

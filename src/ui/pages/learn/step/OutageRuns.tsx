@@ -14,7 +14,7 @@ import { presentRun, runsStore } from './outage-runs.ts';
 const PHONE_WIDTH = 600;
 
 /** The runs side by side, below the picture. While none is under way, the picture goes to the moment that is pointed at. */
-export function OutageRuns({ outage }: { readonly outage: Outage }) {
+export default function OutageRuns({ outage }: { readonly outage: Outage }) {
   const { mirror, source } = useSession();
   const runs = useStore(runsStore(useSession()));
   const now = useNow(250);

@@ -12,7 +12,7 @@ import styles from './picture.module.css';
 const PHONE_WIDTH = 600;
 
 /** The users' browser and their mood, above the picture. */
-export function Shop() {
+export default function Shop() {
   const { mirror } = useSession();
   const now = useNow(250);
   const address = useView((state) => state.address);

@@ -34,7 +34,7 @@ import { TEXT } from './text.ts';
 import { useTools, workIn } from './use-tools.ts';
 import { isYourTurn } from './YourTurn.tsx';
 
-const OutageCard = lazy(() => import('./OutageCard.tsx').then(({ OutageCard }) => ({ default: OutageCard })));
+const OutageCard = lazy(() => import('./OutageCard.tsx'));
 
 interface StepProps extends Leading {
   readonly lesson: Lesson;

@@ -29,11 +29,11 @@ import { useTarget } from './use-target.ts';
 import { WayBack } from './WayBack.tsx';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
 
-const Shop = lazy(() => import('./Shop.tsx').then(({ Shop }) => ({ default: Shop })));
+const Shop = lazy(() => import('./Shop.tsx'));
 
-const OutageRuns = lazy(() => import('./OutageRuns.tsx').then(({ OutageRuns }) => ({ default: OutageRuns })));
+const OutageRuns = lazy(() => import('./OutageRuns.tsx'));
 
-const Symptom = lazy(() => import('./Symptom.tsx').then(({ Symptom }) => ({ default: Symptom })));
+const Symptom = lazy(() => import('./Symptom.tsx'));
 
 const VIEWS = { machines: 'machines', apps: 'apps', labels: 'idea/labels' } as const;
 

@@ -17,7 +17,7 @@ const TRY_EVERY_MS = 2_000;
 const LINES_SHOWN = 3;
 
 /** Where no customers show what is wrong, a colleague keeps trying a command, and is unhappy until the goal is met. */
-export function Symptom({ command }: { readonly command: string }) {
+export default function Symptom({ command }: { readonly command: string }) {
   const session = useSession();
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const now = useNow(TRY_EVERY_MS);

@@ -28,7 +28,7 @@ export const Terminal = lazy(() =>
   import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
 );
 const Events = lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events })));
-const Manifests = lazy(() => import('./Manifests.tsx').then(({ Manifests }) => ({ default: Manifests })));
+const Manifests = lazy(() => import('./Manifests.tsx'));
 const ManifestEditor = lazy(() =>
   import('../../../lessons/tasks/ManifestEditor.tsx').then(({ ManifestEditor }) => ({ default: ManifestEditor })),
 );
