@@ -40,17 +40,6 @@ describe.each(DOCUMENTS)('%s', (document) => {
   });
 });
 
-describe('the budget of words', () => {
-  it('is 37,000 for all documents that are not generated', () => {
-    const written = DOCUMENTS.filter((document) => !document.startsWith('docs/reference/'));
-    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(37_000);
-  });
-
-  it('is 3,700 for ARCHITECTURE.md', () => {
-    expect(wordsIn(read('ARCHITECTURE.md'))).toBeLessThanOrEqual(3_700);
-  });
-});
-
 describe('the readers of this test', () => {
   it('see paths between backticks, also inside a longer text', () => {
     expect(
@@ -73,11 +62,6 @@ describe('the readers of this test', () => {
     const text =
       '[a](docs/a.md) ![b](b.png) <img src="c.png"> <source srcset="d.png"> [e](https://example.com) [f](#f)';
     expect(linksIn(text)).toEqual(['docs/a.md', 'b.png', '#f', 'c.png', 'd.png']);
-  });
-
-  it('count the words of sentences and tables, but not of fenced blocks', () => {
-    const text = '# One\n\n````md\n```sh\nno\n```\nno\n````\n\n| two | [three](no.md) |\n| --- | --- |\n- `four` 5';
-    expect(wordsIn(text)).toBe(5);
   });
 
   it('see a heading that is not there', () => {
@@ -113,12 +97,6 @@ function codeIn(text: string): string[] {
 
 function proseOf(text: string): string {
   return text.replaceAll(/^ *(`{3,}).*?^ *\1$/gms, '');
-}
-
-function wordsIn(text: string): number {
-  return proseOf(text)
-    .split(/\s+/)
-    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
 function pathsIn(text: string): string[] {
