@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { addressesOf, serve } from '../bin/serve.mjs';
-import { homeHeadings, type ManualPage, manualPages, partsOf } from '../scripts/site/contents.ts';
+import { homeHeadings, type ManualPage, manualPages, pagesForEveryone, partsOf } from '../scripts/site/contents.ts';
 import { repositoryPage, withSiteLinks } from '../scripts/site/markdown.ts';
 import { announcePages, siteAddress } from '../scripts/site/previews.ts';
 import { IDEAS } from './model/view-addresses.ts';
@@ -30,7 +30,7 @@ it('the contents follow the links of each index', () => {
 
 it('the contents have every page but the home page and the decisions', () => {
   const pages = manualPages();
-  const listed = partsOf(pages).flatMap((part) => part.pages);
+  const listed = [...partsOf(pages).flatMap((part) => part.pages), ...pagesForEveryone(pages)];
   const others = pages.filter((one) => !listed.includes(one)).map(({ source }) => source);
   expect(others.filter((source) => !source.includes('/decisions/'))).toEqual(['docs/index.md']);
 });

@@ -50,6 +50,10 @@ function inOrderOf(index: ManualPage | undefined, pages: readonly ManualPage[]):
 export const homeHeadings = (pages: readonly ManualPage[]): string[] =>
   pages.find(({ source }) => source === HOME)?.text.match(/(?<=^## ).+/gm) ?? [];
 
+/** So do the pages beside the home page, which belong to no part. */
+export const pagesForEveryone = (pages: readonly ManualPage[]): ManualPage[] =>
+  pages.filter(({ source }) => source !== HOME && posix.dirname(source) === 'docs');
+
 const folderOf = ({ source }: ManualPage): string =>
   BESIDE_DOCS.includes(source) ? 'docs/contributors' : posix.dirname(source);
 

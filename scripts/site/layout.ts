@@ -27,18 +27,20 @@ export function layoutOf(
   { page, html, description, sections }: Rendered,
   parts: readonly ManualPart[],
   topics: readonly string[],
+  forEveryone: readonly ManualPage[],
 ): string {
   const to = (address: string): string => wayFrom(page, address);
   const own = partOf(page, parts);
-  const linkTo = (other: ManualPage, { name }: ManualPart): string =>
-    `<li><a href="${to(other.address)}"${other === page ? ' aria-current="page"' : ''}>${other.title === name ? 'Overview' : escaped(other.title)}</a></li>`;
+  const linkTo = (other: ManualPage, part?: ManualPart): string =>
+    `<li><a href="${to(other.address)}"${other === page ? ' aria-current="page"' : ''}>${other.title === part?.name ? 'Overview' : escaped(other.title)}</a></li>`;
   const contents = parts.map(
     (part) =>
       `<details${part === own ? ' open' : ''}><summary>${part.name}</summary><ul>${part.pages.map((one) => linkTo(one, part)).join('')}</ul></details>`,
   );
-  const general = topics.map(
-    (topic) => `<li><a href="${to('index.html')}#${anchorOf(topic)}">${escaped(topic)}</a></li>`,
-  );
+  const general = [
+    ...topics.map((topic) => `<li><a href="${to('index.html')}#${anchorOf(topic)}">${escaped(topic)}</a></li>`),
+    ...forEveryone.map((one) => linkTo(one)),
+  ];
   const headings = sections
     .filter(({ level }) => level > 1)
     .map(({ anchor, heading, level }) => `<li data-level="${level}"><a href="#${anchor}">${escaped(heading)}</a></li>`);

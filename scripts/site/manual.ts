@@ -5,7 +5,7 @@ import Eleventy, { type Configuration } from '@11ty/eleventy';
 import type { PluginSimple } from 'markdown-it';
 import { build } from 'vite';
 import { collectLicences, writeLicences } from '../licences.mjs';
-import { homeHeadings, type ManualPage, manualPages, partsOf } from './contents.ts';
+import { homeHeadings, type ManualPage, manualPages, pagesForEveryone, partsOf } from './contents.ts';
 import { layoutOf, partOf, type Rendered } from './layout.ts';
 import { manualRules, repositoryPage, withSiteLinks } from './markdown.ts';
 import { forSearch, readPage } from './sections.ts';
@@ -31,7 +31,7 @@ export async function writeManual(outDir: string, figures: PluginSimple): Promis
       const html = withSiteLinks(content, page, pages, repository);
       const whole = { page, html, ...readPage(html) };
       rendered.set(page, whole);
-      return layoutOf(whole, parts, topics);
+      return layoutOf(whole, parts, topics, pagesForEveryone(pages));
     });
   };
   rmSync(outDir, { recursive: true, force: true });
