@@ -46,7 +46,7 @@ stops:
     say: Nobody told the cluster. It noticed that the node’s heartbeats had stopped, and after 50 seconds it marked the node as not ready.
 
   - name: Patience
-    intro: The node might come back, so the cluster waits five minutes. Then it looks for a worker that has power.
+    intro: The node might come back, so the cluster waits five minutes. Then it looks for a healthy worker to run a new pod.
     until: [{ pods: app=web, are: leaving }, { pods: app=web, are: ready, count: 3.. }]
 
   - name: Healed

@@ -154,7 +154,7 @@ stops:
       ask: 'You install only a CRD, and create an object of its kind with `replicas: 4`. What does the cluster do?'
       answers:
         - text: It runs four pods
-          reply: A field means nothing until a controller reads it, and a CRD brings no controller.
+          reply: A field means nothing until a controller reads it, and a CRD does not come with a controller.
           happens: { pods: all, are: new }
         - text: It only stores the object
           right: true

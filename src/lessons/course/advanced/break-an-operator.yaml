@@ -260,7 +260,7 @@ stops:
                     resources: [services]
                     verbs: [list, watch, create, patch, delete]
           - kubectl apply -f role.yaml
-    say: An operator keeps trying, with longer and longer pauses, so it needs no restart.
+    say: An operator keeps trying, with longer and longer pauses, so you need not restart it.
 
   - name: While it is away
     prepare:
@@ -298,7 +298,7 @@ stops:
           - { pods: app=berlin, are: ready, count: 3 }
           - { pods: app=shop-operator, are: ready }
         solution: [kubectl scale deployment shop-operator --replicas=1]
-    say: A controller compares states, so it catches up however much it has missed.
+    say: A controller compares states, so it catches up no matter how much it has missed.
 
   - name: A second opinion
     view: idea/replicas/Shop/default/berlin
@@ -331,7 +331,7 @@ stops:
     assumes: { intro: [berlin, 3] }
     intro: Pods are started and stopped every few seconds. The log of each operator names the other.
     tasks:
-      - text: Get Berlin three replicas that stay.
+      - text: Make Berlin stay at three replicas.
         told: [berlin, replicas]
         until:
           - { pods: app=berlin, are: ready, count: 3 }
@@ -341,7 +341,7 @@ stops:
           - { objects: Shop/berlin, where: { spec.replicas: 3 } }
         hints:
           - when: { ran: kubectl scale berlin, strict: true }
-            text: Now there are three of you. One of the operators has to go.
+            text: Now you have joined the fight too. One of the operators has to go.
           - text: Delete the Deployment `cost-saver`.
         solution: [kubectl delete deployment cost-saver]
     say: Every field needs exactly one owner. An autoscaler and a fixed `replicas` in an operator fight in the same way.
@@ -352,7 +352,7 @@ stops:
       - kubectl create clusterrolebinding shop-operator-jobs --clusterrole=shop-operator-jobs --serviceaccount=default:shop-operator
     edit: code.yaml
     assumes: { intro: [shop], say: [shop] }
-    intro: The garbage collector can delete children, but it cannot back up a Shop's orders. For such work, a deleted Shop gets `finalize` instead of `sync`, until that returns `finalized`. The code has `backup`, which makes a Job, and the role now allows Jobs.
+    intro: The garbage collector can delete children, but it cannot back up a Shop's orders. For such work, the operator calls `finalize` instead of `sync` for a deleted Shop, until it returns `finalized`. The code has `backup`, which makes a Job, and the role now allows Jobs.
     tasks:
       - text: Add `'Job'` to the children in `watches`, add this function at the end, and apply.
         example: |
@@ -834,7 +834,7 @@ stops:
             pause false created && pause true deleted
         hints:
           - text: Every child that `sync` no longer returns is deleted. Read `parent.spec.paused`, and return a shorter list.
-          - text: The check also tries `false`, with which the child has to exist.
+          - text: The check also tries `false`, and then the child has to exist.
         solution:
           - write:
               code.yaml: |

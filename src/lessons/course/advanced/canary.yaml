@@ -8,7 +8,7 @@ minutes: 8
 parts: [services, kube-proxy]
 explainedIn: [service, rollout]
 learned:
-  - Send a share of the requests to a canary, and take it back.
+  - Send a share of the requests to a canary, and then withdraw it.
   - Switch all customers at once by changing a selector.
   - Set exact shares with the weights of an HTTPRoute.
 commands:
@@ -161,7 +161,7 @@ stops:
       ask: A route gives a canary the weight 10 of 100. You scale it up to as many pods as the old version. What share does it get?
       answers:
         - text: About half
-          reply: That would be so behind one Service. The route chooses a Service first, and only then a pod.
+          reply: That would be true if they shared one Service. The route chooses a Service first, and only then a pod.
           happens: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.canary.weight: 90 } }
         - text: A tenth for each pod
           reply: The weight belongs to the Service. Its pods divide that tenth among them.
@@ -184,7 +184,7 @@ stops:
     view: idea/cluster
     edit: route.yaml
     assumes: { intro: [requests], say: [shop] }
-    intro: The new version has served its tenth without a single error.
+    intro: The new version has served a tenth of the requests without a single error.
     tasks:
       - text: Send every customer to the new version. Keep the old pods running, in case you have to go back.
         until:

@@ -163,7 +163,7 @@ stops:
       - wait: { requests: answered, count: 4.. }
     edit: shop.yaml
     assumes: { intro: [shop], say: [shop] }
-    intro: Your shop took a Deployment and a Service. Twenty more towns want one, and you would rather write six lines for each.
+    intro: Your shop needed a Deployment and a Service. Twenty more towns want one, and you would rather write six lines for each.
     tasks:
       - text: Apply the file, and see what the cluster makes of it.
         until: { output: no matches for kind }
@@ -280,12 +280,12 @@ stops:
           reply: An operator is not an installer that runs once. It watches the children too.
           happens: { objects: Service/berlin, count: 0 }
         - text: The Shop is deleted with it
-          reply: Children go with their owner, but never the other way round.
+          reply: Children are deleted with their owner, but never the other way round.
           happens: { objects: Shop/berlin, count: 0 }
         - text: The operator creates it again
           right: true
           happens: [{ objects: Shop/berlin }, { objects: Service/berlin }]
-      evidence: { text: 'The operator found one child too few, and created it.' }
+      evidence: { text: 'The operator saw that a child was missing, and created it.' }
     tasks:
       - text: In the picture, click the bin on the Service to delete it.
         told: [berlin]

@@ -131,10 +131,10 @@ stops:
           right: true
           happens: { pods: app=log-agent, node: kind-worker, are: new }
         - text: It waits until the node is open again
-          reply: A closed node still needs its network and its logs, so DaemonSets may pass.
+          reply: A cordoned node still needs networking and logs, so DaemonSet pods may start there.
           happens: { pods: app=log-agent, are: unplaced }
       evidence:
-        text: The new pod stands where the old one stood.
+        text: The new pod is on the same node as the old one.
     touch: ['Pod/default/log-agent-*']
     let:
       pod: { pods: app=log-agent, node: kind-worker, take: metadata.name }

@@ -17,7 +17,7 @@ commands:
   - run: kubectl uncordon kind-worker
     text: Open it again
   - run: kubectl get pdb
-    text: Show how many pods each budget lets go
+    text: Show how many evictions each budget allows
 cluster: { version: '1.36', workers: 2 }
 files:
   budget.yaml: |
@@ -62,7 +62,7 @@ stops:
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 20.. }
     assumes: { intro: [shop, kind-worker, 3, nodes, placement, requests], say: [shop, 3, requests] }
-    intro: The node with all three shop pods needs a new kernel. A drain closes a node to new pods, and evicts those that it has. This shop takes 15 seconds to start.
+    intro: The node with all three shop pods needs a new kernel. A drain keeps new pods off a node, and evicts the pods on it. This shop takes 15 seconds to start.
     introIf: { pods: app=shop, node: kind-worker, count: 3 }
     tasks:
       - text: Run `kubectl drain kind-worker --ignore-daemonsets`, and keep an eye on the customers.
@@ -125,7 +125,7 @@ stops:
           - *budget
         always:
           - holds: { pods: app=shop, are: ready, count: 2.. }
-            broken: Fewer than two pods were ready for a while. A budget protects the shop only from a drain, and only if it is there first.
+            broken: Fewer than two pods were ready for a while. A budget protects the shop only from a drain, and only if it exists before the drain starts.
         solution: [kubectl drain kind-worker2 --ignore-daemonsets]
     say: With a budget, a drain takes longer, because each eviction waits for a ready replacement. The shop stays open.
 
@@ -186,7 +186,7 @@ stops:
             broken: The budget was lowered or removed, so it no longer protected three pods.
         hints:
           - when: [{ output: Cannot evict, latest: true }, { pods: app=shop, node: kind-worker }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
-            text: Three of three have to stay, so none may ever go. What would give the budget a pod to spare?
+            text: All three pods have to stay ready, so none can be evicted. What would give the budget a pod to spare?
           - text: Scale the shop to four replicas, and then drain the node.
         solution:
           - kubectl scale deployment shop --replicas=4

@@ -143,7 +143,7 @@ stops:
     assumes: { intro: [requests] }
     intro: The picture still shows the last release. A `preStop` hook runs before the app is told to stop, and the one in this file just waits for three seconds.
     question:
-      ask: You add a `preStop` wait to a Deployment. Does the rollout that this starts lose requests?
+      ask: You add a `preStop` wait to a Deployment. Does the resulting rollout lose requests?
       answers:
         - text: No, the wait works at once
           reply: Only the new pod has the hook. The pod that stops now was made without it.
@@ -167,7 +167,7 @@ stops:
     prepare:
       - sleep 5
     assumes: { intro: [requests], say: [requests] }
-    intro: During the wait, the app knows nothing of its end, and keeps answering.
+    intro: During the wait, the app has not been told to stop, so it keeps answering.
     tasks:
       - text: Press "Replace the pod" again.
         told: all
@@ -280,4 +280,4 @@ stops:
           - holds: { pods: app=checkout, are: ready }
             broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
         solution: [kubectl rollout restart deployment checkout]
-    say: A readiness probe protects the start of a pod, and a short wait protects its end.
+    say: A readiness probe protects requests when a pod starts, and a short wait protects them when it stops.

@@ -186,6 +186,6 @@ stops:
         hints:
           - when: { output: cannot reuse a name, latest: true }
             text: A release with that name exists. Choose another, such as `baskets`.
-          - text: After `helm install` come your name for it and the chart's name from the search.
+          - text: '`helm install` takes a release name of your choice, and then the chart''s name from the search.'
         solution: [helm search repo orrery, helm install baskets orrery/cache]
     say: You got Redis with a disk and a password, and wrote no YAML. Parts of the cluster, such as Ingress controllers, are installed in the same way.

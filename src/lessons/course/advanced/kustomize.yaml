@@ -129,7 +129,7 @@ stops:
           right: true
           happens: { pods: app=shop, are: new, count: 3 }
         - text: Now, in the running pods
-          reply: The variables of a running container never change. It takes new pods.
+          reply: The variables of a running container never change. You need new pods for that.
           happens: { pods: app=shop, are: old, count: 3 }
       evidence:
         text: All three pods were replaced.
@@ -233,7 +233,7 @@ stops:
             text: That lasts only until the next `kubectl apply -k`. Put the change into the overlay.
           - when: { not: *base }
             text: The base has changed. Put `orrery/shop:1.0` and its one replica back.
-          - text: "The image's name is what stands before the colon in the base: `orrery/shop`."
+          - text: "The image's name is the part before the colon in the base: `orrery/shop`."
         solution:
           - write:
               kustomization.yaml: |

@@ -8,7 +8,7 @@ minutes: 8
 parts: [kubelet, containerd]
 explainedIn: [kubelet, scheduler]
 learned:
-  - Tell what a CPU limit does from what a memory limit does.
+  - Explain how a CPU limit differs from a memory limit.
   - Say which pod a full node evicts first.
   - Protect an important pod with the class Guaranteed.
 commands:
@@ -151,7 +151,7 @@ stops:
     assumes: { intro: [report, shop, nodes, requests], say: [report, shop, nodes] }
     intro: Annoyed, you have removed all requests and limits from the shop. Then the monthly report arrives, and it needs a lot of memory.
     tasks:
-      - text: Apply the file. At the red line, the node has to throw a pod out, or evict it.
+      - text: Apply the file. At the red line, the node has to throw a pod out, which is called eviction.
         told: [report, shop]
         until:
           - { pods: shop, where: { status.reason: Evicted } }

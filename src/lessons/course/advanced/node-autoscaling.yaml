@@ -3,7 +3,7 @@ revision: 2
 marking: strict
 title: Nodes that come and go
 tagline: What if the new pods fit on no node?
-description: A crowd needs more pods than your only worker can hold. The cloud adds a node, and you see to it that it goes again.
+description: A crowd needs more pods than your only worker can hold. The cloud adds a node, and you make sure that it is removed again.
 minutes: 7
 parts: [scheduler, cloud]
 explainedIn: [scheduler, cloud-controller]
@@ -104,7 +104,7 @@ stops:
         until: { output: NotTriggerScaleUp }
         mark: NotTriggerScaleUp
         solution: [kubectl describe pod report]
-    say: The Cluster Autoscaler first tries a waiting pod on an imagined new node. If the pod would not fit there either, it rents nothing.
+    say: The Cluster Autoscaler first checks whether a Pending pod would fit on a new node. If it would not, no node is added.
 
   - name: A crowd arrives
     speed: 10
@@ -170,11 +170,11 @@ stops:
           - when: [{ objects: Node, count: 2 }, { objects: Event, where: { message: nodes removed by cluster autoscaler }, count: 0 }]
             text: Deleting a Node does not delete its machine, so you still pay for it. Start this step again.
           - when: { objects: Pod/report, count: 0 }
-            text: Nothing holds the node now. The Cluster Autoscaler waits for a minute, in case it is needed again.
+            text: Nothing blocks the node's removal now. The Cluster Autoscaler waits for a minute, in case it is needed again.
           - when: { output: is not replicated }
             text: No controller would replace that pod, so the Cluster Autoscaler does not evict it. The report is finished, and you may delete it.
           - text: The Cluster Autoscaler gives its reasons in its log.
         solution:
           - kubectl logs -n kube-system deploy/cluster-autoscaler
           - kubectl delete pod report
-    say: An idle node goes only if all of its pods can move. A pod without a controller, local files or a strict PodDisruptionBudget can each keep it.
+    say: An idle node is removed only if all of its pods can move. Local files, a strict PodDisruptionBudget or a pod without a controller can prevent that.

@@ -205,7 +205,7 @@ stops:
       - sleep 10
     prepareReason: With fast disks everywhere, the shop needs neither its selector nor its toleration.
     assumes: { intro: [shop, 2, 4, nodes, placement], say: [shop, nodes, placement] }
-    intro: 'All nodes have fast disks now. So that one failure cannot close the shop, it has a new rule: never two shop pods on one node. This is anti-affinity.'
+    intro: 'All nodes have fast disks now. To survive a node failure, the shop has a new rule: never two shop pods on one node. This is anti-affinity.'
     question:
       ask: Required anti-affinity keeps an app's pods on different nodes. You want four pods on three nodes. What happens?
       answers:
@@ -264,7 +264,7 @@ stops:
             text: The rule is in place. Now set `replicas` to 6.
           - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints.0.nodeTaintsPolicy: { exists: false }, spec.template.spec.topologySpreadConstraints: { exists: true } } }
             text: 'Without `nodeTaintsPolicy: Honor`, the tainted control-plane node counts as a node with no pods.'
-          - text: Put the example in the place of `affinity`, with the same indentation.
+          - text: Replace `affinity` with the example, and keep the indentation.
         solution:
           - write:
               shop.yaml: |

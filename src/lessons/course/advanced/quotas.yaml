@@ -158,7 +158,7 @@ stops:
     intro: A LimitRange fills in the requests that a new container leaves out. This one is too generous, because the lab has only one CPU left.
     example: kubectl create deployment ideas -n lab --image=nginx --replicas=4
     tasks:
-      - text: Apply the largest default with which the four pods of this command fit, and run it.
+      - text: Apply the largest default that lets this command's four pods fit, and then run the command.
         told: [LimitRange]
         until:
           - { objects: LimitRange, namespace: lab, where: { spec.limits.*.defaultRequest.cpu: 250m } }

@@ -86,7 +86,7 @@ stops:
                       securityContext:
                         runAsNonRoot: true
     assumes: { say: [shop, nodes, requests] }
-    intro: A `securityContext` says what a container may be and do. This file has one now.
+    intro: A `securityContext` sets a container's user and privileges. This file has one now.
     question:
       ask: 'An image runs as root, and you set `runAsNonRoot: true`. What happens?'
       answers:
@@ -114,7 +114,7 @@ stops:
     mark: runAs
     speed: 2
     assumes: { intro: [shop, requests], say: [shop] }
-    intro: Any number but 0 is an ordinary user. A read-only file system also closes the places where such a user could write, such as `/tmp`.
+    intro: Any number but 0 is an ordinary user. A read-only file system also protects the folders that such a user could write to, such as `/tmp`.
     docker: These are `docker run --user 1000 --read-only`.
     example: |
       securityContext:

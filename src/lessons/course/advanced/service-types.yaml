@@ -102,7 +102,7 @@ stops:
       - wait: { requests: answered, count: 6.. }
     touch: [policy/Local]
     assumes: { intro: [nodes, placement, requests], say: [2, nodes, placement, requests] }
-    intro: At night one pod is enough, because every node passes requests on to it. But that detour hides the customer's IP address. The traffic policy `Local` keeps it.
+    intro: At night one pod is enough, because every node passes requests on to it. But that detour hides the customer's IP address. The traffic policy `Local` preserves that address.
     question:
       ask: 'A NodePort Service has `externalTrafficPolicy: Local`. What happens to a request at a node without a pod?'
       answers:
@@ -148,10 +148,10 @@ stops:
     assumes: { intro: [nodes, placement], say: [shop, nodes] }
     intro: Most people on the internet cannot reach your nodes. The type LoadBalancer asks the cloud for a public address that stays the same.
     question:
-      ask: You change a Service from NodePort to LoadBalancer. Which of its old ways in still work?
+      ask: You change a Service from NodePort to LoadBalancer. Which of the old ways to reach it still work?
       answers:
         - text: Neither of them
-          reply: A type does not replace the one before it. It adds a door.
+          reply: A type does not replace the one before it. It adds one more way in.
           happens: { reaches: 'http://shop', from: client, count: 0 }
         - text: Only the address inside the cluster
           reply: The node port stays, because this load balancer sends its customers there.

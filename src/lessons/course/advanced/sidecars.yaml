@@ -93,7 +93,7 @@ stops:
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
     assumes: { intro: [shop, requests] }
-    intro: 'This shop serves its page from a folder, and the folder is empty. The file adds an init container: a helper that runs to its end before the app starts.'
+    intro: 'This shop serves its page from a folder, and the folder is empty. The file adds an init container: a helper that runs to completion before the app starts.'
     docker: Like `depends_on` with `service_completed_successfully`.
     tasks:
       - text: Apply the file, and watch the pod's status until the shop opens.
@@ -155,7 +155,7 @@ stops:
           right: true
           happens: { pods: app=shop, are: new, where: { status.phase: Pending } }
         - text: It starts without the file
-          reply: Ending is not enough. Every init container has to succeed first.
+          reply: Exiting is not enough. Every init container has to succeed first.
           happens: { pods: app=shop, are: new, where: { status.phase: Running } }
         - text: The pod fails, and a new pod replaces it
           reply: The pod stays. Only the failed container is started again.

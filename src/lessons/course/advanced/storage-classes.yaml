@@ -155,13 +155,13 @@ stops:
     let:
       second: { objects: PersistentVolume, where: { status.phase: Bound }, take: metadata.name }
     assumes: { intro: [shop], say: [shop] }
-    intro: New orders have come in, and the claim has been deleted again! It lasts only as long as its pod. With the reclaim policy `Retain`, a disk outlives its claim.
+    intro: New orders have come in, and the claim has been deleted again! It will be gone as soon as its pod is. With the reclaim policy `Retain`, a disk outlives its claim.
     tasks:
       - text: Switch on "Keep the disk".
         until: { objects: PersistentVolume/$second, where: { spec.persistentVolumeReclaimPolicy: Retain } }
         always:
           - holds: { objects: PersistentVolume/$second }
-            broken: The disk went with its claim, and the orders are lost. It needs `Retain` before the pod is deleted.
+            broken: The disk was deleted with its claim, and the orders are lost. It needs `Retain` before the pod is deleted.
         solution:
           - |-
             kubectl patch pv $second -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'

@@ -7,7 +7,7 @@ description: You write the controller for the kind Shop, as one function in Java
 minutes: 10
 explainedIn: [controller-manager]
 learned:
-  - Write a function from an object to the children that it should have.
+  - Write a function that returns the children that an object should have.
   - Report what exists in the object's status.
   - Find a mistake in a controller by its log.
 commands:
@@ -203,7 +203,7 @@ stops:
     edit: code.yaml
     mark: 'return {'
     speed: 2
-    prepareReason: Your deliberate mistake has made way for the next piece of code.
+    prepareReason: Your deliberate mistake has been replaced by the next piece of code.
     assumes: { say: [requests] }
     intro: You never call the API. You return the children that should exist, as manifests, and the operator creates, changes or deletes whatever differs.
     tasks:

@@ -137,7 +137,7 @@ stops:
       - kubectl apply -f autoscaler.yaml
       - sleep 60
     assumes: { intro: [shop, requests] }
-    intro: The autoscaler aims for pods that use half of their CPU request. If they are twice as busy as that, it wants twice as many.
+    intro: The autoscaler aims for pods that use half of their CPU request. If they use twice that much, it wants twice as many pods.
     tasks:
       - text: In the picture, drag the users to the maximum.
         told: [shop]
@@ -288,7 +288,7 @@ stops:
           - when: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 35 } } }, { pods: app=shop, count: 5.. }]
             text: '"Look at all those idle pods that you pay for!" laughs the cook. The lower the target, the more pods.'
           - when: [{ objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 68 } } }, { pods: app=shop, count: 5.. }]
-            text: It is awake, but that is more than four pods. How busy would four be with the same work?
+            text: The autoscaler works, but it runs more than four pods. How busy would four be under the same load?
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { atMost: 90 } } }
             text: The autoscaler is at work. It adds pods in steps, and measures again after each.
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.metrics.0.resource.target.averageUtilization: { below: 100 } } }
@@ -296,7 +296,7 @@ stops:
           - when: { ran: kubectl scale, strict: true, latest: true }
             text: Now you are the autoscaler. Will you be awake for the next rush too?
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 10 } } }
-            text: It may have more pods now, but it does not want any. How busy does it think a pod should be?
+            text: The autoscaler is allowed more pods now, but it does not want any. How busy does it think a pod should be?
           - text: These pods cannot work harder than 100%. Compare that with the target in `kubectl get hpa`.
         solution:
           - write:
@@ -323,4 +323,4 @@ stops:
                     scaleDown:
                       stabilizationWindowSeconds: 30
           - kubectl apply -f autoscaler.yaml
-    say: These pods could never exceed a target of 100%. A low target buys idle pods, and a high one leaves no reserve for a rush.
+    say: These pods could never exceed a target of 100%. With a low target you pay for idle pods, and a high one leaves no headroom for a rush.

@@ -143,7 +143,7 @@ stops:
           reply: As in Docker, a process gets its variables once, when it starts.
           happens: { ran: kubectl exec, strict: true, contains: Summer sale, count: 0 }
         - text: The new value, after an automatic restart
-          reply: A Deployment replaces its pods when you change their description in it. You changed only the ConfigMap.
+          reply: A Deployment replaces its pods when you change its pod template. You changed only the ConfigMap.
           happens: [{ pods: app=shop, are: new }, { ran: kubectl exec, strict: true, contains: Summer sale, count: 0 }]
         - text: Still the old value
           right: true
@@ -295,7 +295,7 @@ stops:
           - when: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
             text: The new pod waits for a ConfigMap that does not exist. Make the Deployment ask for yours.
           - when: [{ objects: ConfigMap/network, count: 0 }, { pods: app=shop, are: old }]
-            text: The running container keeps its soup, and the next one needs something else from `network`. Turn back time.
+            text: The running container still says soup, and a new one needs another setting from `network`. Turn back time.
             rewind: true
           - when: *copied
             text: That is a copy, so your next change to `shop-config` would not arrive either. Remove it.

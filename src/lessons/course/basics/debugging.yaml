@@ -72,7 +72,7 @@ stops:
     assumes: { intro: [shop] }
     intro: It is the busiest day of the year, the shop is down, and there is a smell of soup. Stay calm. Begin with the pod, and work outwards to the Service.
     tasks:
-      - text: First see how far the pod has come. List the pods, and read the STATUS column.
+      - text: First see how far the pod has got. List the pods, and read the STATUS column.
         mark: Pending
         until: { ran: kubectl get pods, strict: true }
         solution: [kubectl get pods]
@@ -499,7 +499,7 @@ stops:
       - sleep 60
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 2 }
       - sleep 6
-    prepareReason: Your shop now has its disk, its Ingress, its wall and its autoscaler back.
+    prepareReason: Your shop now has its disk, its Ingress, its NetworkPolicy and its autoscaler back.
     assumes: { say: [shop] }
     intro: The cook sits on your doorstep with his pot. "I only wanted somebody to taste it," he says. You try a spoonful, and it is excellent.
     cook:

@@ -73,7 +73,7 @@ stops:
       - sleep 20
     assumes: { intro: [shop, 2, 5, 3, requests], say: [helper] }
     intro: A program in the cluster, a controller, keeps comparing two numbers. One is how many pods you want, and the other is how many there are.
-    docker: '`docker compose up --scale` counts once. A controller never stops.'
+    docker: '`docker compose up --scale` counts the containers once. A controller never stops counting.'
     tasks:
       - text: One pod is one accident away from a closed shop. Press + in the picture until you have at least five.
         told: all
@@ -137,9 +137,9 @@ stops:
           reply: Nothing stops you from deleting a pod. The controller only repairs things afterwards.
           happens: { pods: app=shop, are: old }
         - text: The Deployment now wants no pods
-          reply: Deleting pods changes what there is. What you want is still three.
+          reply: Deleting pods changes the actual state. The desired state is still three pods.
           happens: { objects: Deployment/shop, where: { spec.replicas: 0 } }
-      evidence: { text: 'The controller made up for all three, and the shop was back in seconds.' }
+      evidence: { text: 'The controller replaced all three, and the shop was back in seconds.' }
     tasks:
       - text: This command only lists them. Change it to wipe them all out.
         example: kubectl get pods -l app=shop
@@ -296,7 +296,7 @@ stops:
           reply: Each pod records who owns it, and the cluster removes whatever has lost its owner.
           happens: { pods: app=experiment, are: old }
         - text: They are deleted, and new ones start
-          reply: The number that was wanted is deleted too, so nothing is missing.
+          reply: The replica count is deleted with the Deployment, so nothing asks for new pods.
           happens: { pods: app=experiment, are: new }
         - text: They are deleted along with it
           right: true

@@ -156,7 +156,7 @@ stops:
       answers:
         - text: kubectl refuses the file
           misconception: applied-runs
-          reply: The cluster checks the file's form, but not whether the image exists. The node finds that out later.
+          reply: The cluster checks that the file is valid, but not whether the image exists. The node finds that out later.
           happens: { pods: shop, where: { spec.containers.0.image: 'orrery/shop:1.0' } }
         - text: It is accepted, and the pod fails
           right: true

@@ -10,7 +10,7 @@ explainedIn: [kubectl, kubelet, containerd]
 learned:
   - Run a container in a cluster, read its logs and run commands in it.
   - Tell a pod from the container inside it.
-  - Tell what comes back by itself. A crashed container does, and a deleted pod does not.
+  - Explain why a crashed container comes back by itself, and a deleted pod does not.
 commands:
   - { run: 'kubectl run shop --image=orrery/shop:1.0', text: 'Start a pod, like docker run' }
   - { run: kubectl get pods, text: 'List the pods, like docker ps' }
@@ -46,7 +46,7 @@ stops:
             text: Unlike Docker, kubectl needs `--image=` in front of the image.
           - text: Click beside the `$` below, and type. This cluster is a model in your browser, so you cannot break anything.
         solution: ['kubectl run shop --image=orrery/shop:1.0']
-    say: You are open! The cluster chose a node, and started your container there, in a wrapper called a pod. The nodes are named after kind, a tool for practice clusters.
+    say: You are open! The cluster chose a node, and started your container there, in a wrapper called a pod. The node names come from "kind", a tool for practice clusters.
 
   - name: Inside the pod
     view: idea/pod/Pod/default/shop

@@ -110,7 +110,7 @@ stops:
           - when: { objects: IngressClass }
             text: The controller is on its way. It is a pod too, so it has to start first.
         solution: [kubectl apply -f examples/install/ingress-nginx.yaml]
-    say: Your first customers from outside are in. Kubernetes comes without a controller, and one is enough for all your apps.
+    say: Your first customers from outside are in. Kubernetes has no built-in Ingress controller. A single one can serve all your apps.
 
   - name: Two apps at one address
     edit: ingress.yaml
@@ -122,7 +122,7 @@ stops:
     intro: Your phone app asks `shop.test/api` for the stock, but gets the shop's front page.
     wrongPage: Welcome
     tasks:
-      - text: Send `/api` to the Service `stock`, and keep the front page for the shop. The rule in the file is your model.
+      - text: Send `/api` to the Service `stock`, and keep the front page for the shop. Use the rule in the file as an example.
         told: [shop, stock]
         until:
           - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, pathType: Prefix, backend.service.name: stock } } } }
@@ -180,7 +180,7 @@ stops:
       ask: An Ingress sends the prefix `/api` to the stock app, and `/` to the shop. Who gets `/apiary`?
       answers:
         - text: The stock app
-          reply: The letters match, but a prefix is compared in whole parts, from slash to slash.
+          reply: The letters match, but a prefix is compared by whole path segments, from slash to slash.
           happens: { reaches: 'http://kind-worker/apiary', host: shop.test, contains: teapots }
         - text: The shop
           right: true
@@ -223,7 +223,7 @@ stops:
           - { output: 404 Not Found }
           - { objects: Ingress/shop }
         solution: [curl -sS www.shop.test]
-    say: Each host needs a rule of its own. That is how many sites share one address.
+    say: Each host needs a rule of its own. This lets many sites share one address.
 
   - name: 'Puzzle: three doors'
     view: idea/routes/Ingress/default/shop

@@ -135,7 +135,7 @@ stops:
       ask: 'A Job''s pod has `restartPolicy: Never`, and crashes before its work is done. What happens?'
       answers:
         - text: The Job fails at once
-          reply: '`Never` applies only to the container in that pod. The Job still wants its successes.'
+          reply: '`Never` applies only to the container in that pod. The Job still needs its pods to succeed.'
           happens: { objects: Job/invoices, where: { status.conditions.Failed.status: 'True', status.failed: 1 } }
         - text: The same pod starts again
           reply: 'That is what `restartPolicy: OnFailure` does. With `Never`, a failed pod stays failed.'
@@ -264,7 +264,7 @@ stops:
             text: That means once an hour, at one minute past. For every minute, the first field is a star too.
           - when: [{ ran: kubectl apply, strict: true }, { objects: CronJob, where: { spec.schedule: { is: '0 3 * * *' } } }]
             text: The CronJob exists, but it is waiting for 3:00. Change its `schedule`.
-          - text: Every minute of every hour of every day is five stars.
+          - text: Five stars mean every minute of every hour of every day.
         solution:
           - write:
               cron.yaml: |
@@ -337,7 +337,7 @@ stops:
             text: Faster runs help, but on a slow day they would overlap again. Rule that out first.
           - when: { ran: kubectl delete, strict: true, latest: true }
             text: That run is gone, but the CronJob starts another every minute.
-          - text: When two runs meet, one has to give way. Which of them is closer to its end?
+          - text: When two runs overlap, one has to give way. Which of them is closer to finishing?
         solution:
           - write:
               cron.yaml: |
@@ -423,4 +423,4 @@ stops:
             text: No new run starts, but one that has begun may finish.
         solution:
           - kubectl patch cronjob invoices -p '{"spec":{"suspend":true}}'
-    say: A suspended CronJob keeps its schedule, but creates no Jobs. A Job's pods end with their work, while those of a Deployment go on serving.
+    say: A suspended CronJob keeps its schedule, but creates no Jobs. A Job's pods exit when their work is done, while a Deployment's pods keep serving.

@@ -182,7 +182,7 @@ stops:
         until: { requests: answered, count: 2.. }
         solution:
           - users: { name: client, to: 'http://stock.depot', from: Pod/default/client, perSecond: 1.5 }
-    say: Namespaces separate names, but not traffic. A later lesson builds real walls.
+    say: Namespaces separate names, but not traffic. A later lesson shows how to block traffic.
 
   - name: A namespace of your own
     speed: 2
@@ -206,7 +206,7 @@ stops:
       evidence: { text: Both `stock.test` and `stock.depot` exist now. }
     files: [stock.yaml]
     tasks:
-      - text: Give the client its answer. Use `kubectl create namespace NAME`, and then apply `stock.yaml` in that namespace.
+      - text: Make the client's calls succeed. Use `kubectl create namespace NAME`, and then apply `stock.yaml` in that namespace.
         told: [test, stock]
         until:
           - { rules: stock, namespace: test }
@@ -253,7 +253,7 @@ stops:
           - { load: failing, count: 0 }
         hints:
           - when: { pods: app=stock, namespace: pantry, count: 0 }
-            text: Those were your teapots! Turn back time. You do not have to move them, only to call them.
+            text: Those were your teapots! Turn back time. You do not have to move them. Just call their Service.
             rewind: true
           - when: { objects: ConfigMap/shop-config, namespace: pantry }
             text: A pod can use only the ConfigMaps of its own namespace, and the shop runs in `default`.

@@ -125,7 +125,7 @@ stops:
           - when: [{ reaches: 'http://stock', from: blog }, { objects: NetworkPolicy/protect-stock }]
             text: The blog gets in too. An empty rule or an empty selector matches everybody.
           - when: &onlyBlogIsOut [{ objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchExpressions.*.operator: { oneOf: [NotIn, DoesNotExist] } } }, { reaches: 'http://stock', from: blog, count: 0 }, { not: *noStranger }]
-            text: The blog is out, but any other pod gets in. Name those who may enter, and not those who may not.
+            text: The blog is out, but any other pod gets in. Select the pods to let in, rather than the pods to keep out.
           - when: { objects: NetworkPolicy, where: { spec.ingress.*.ports.*.port: 80 } }
             text: A policy sees the port of the pod, which is 8080, and not that of the Service.
           - when: { objects: NetworkPolicy, where: { spec.ingress.0.from.0.podSelector.matchLabels.app: { exists: true, not: shop } } }
@@ -164,7 +164,7 @@ stops:
           reply: A policy cannot forbid what another one allows. It can only add gates.
           happens: { reaches: 'http://stock', from: app=shop, count: 0 }
         - text: No, the newer policy wins
-          reply: Policies have no order. All of them count at once.
+          reply: Policies have no order. They all apply at the same time.
           happens: { reaches: 'http://stock', from: app=shop, count: 0 }
         - text: Yes, one gate is enough
           right: true
@@ -269,7 +269,7 @@ stops:
           - when: { objects: NetworkPolicy, where: { spec.ingress.0.from: { length: 2.. } } }
             text: Each entry below `from` is a gate of its own, and the cook needs only one.
           - when: *onlyBlogIsOut
-            text: The blog is out, but any other pod gets in. Name those who may enter, and not those who may not.
+            text: The blog is out, but any other pod gets in. Select the pods to let in, rather than the pods to keep out.
           - when: [{ not: *his }, { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.app: shop, spec.ingress.0.from.0.podSelector.matchLabels: { length: 1 } } }]
             text: 'Your customers are back, but the cook walks in with them, because he wears `app: shop` too. What do your pods have that his lacks?'
           - when: [{ reaches: 'http://stock', from: blog, count: 0 }, { reaches: 'http://stock', from: track=stable, count: 0 }]

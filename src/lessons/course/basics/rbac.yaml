@@ -3,14 +3,14 @@ revision: 4
 marking: strict
 title: Permissions with RBAC
 tagline: Who may do what in the cluster?
-description: Your support tool cannot help a customer, because it may do nothing. You give it what it needs, and close a leak.
+description: Your support tool cannot help a customer, because it has no permissions. You give it what it needs, and close a leak.
 minutes: 8
 parts: [apiserver]
 explainedIn: [api-server]
 cluster: { version: '1.36', workers: 2 }
 learned:
   - List permissions in a Role, and hand them out with a RoleBinding.
-  - Try what another account may do.
+  - Test what another account is allowed to do.
   - Spot a permission that reveals your Secrets.
 commands:
   - { run: 'kubectl auth can-i list pods --as=system:serviceaccount:default:support', text: Asks whether an account may do something. }
@@ -78,7 +78,7 @@ stops:
     intro: Your support tool cannot list the pods. It signs in with a ServiceAccount, and a new one has no permissions.
     docker: Whoever can use Docker's socket may do everything. Kubernetes checks each request.
     tasks:
-      - text: Press "Send a request" to list the pods in the tool's name.
+      - text: Press "Send a request" to list the pods as the tool's ServiceAccount.
         until: { any: [{ output: Forbidden }, { ran: kubectl get pods --as=system:serviceaccount:default:support, strict: true }] }
         mark: Forbidden
         solution: ['kubectl get pods --as=system:serviceaccount:default:support']
@@ -156,7 +156,7 @@ stops:
       - kubectl get namespace depot || kubectl create namespace depot
       - kubectl create deployment stock --image=orrery/stock:1.0 -n depot
     assumes: { intro: [support, stock] }
-    intro: The stock app runs in the namespace `depot`, and there support is locked out again. A Role and its binding count only in their own namespace.
+    intro: The stock app runs in the namespace `depot`, and there support is locked out again. A Role and its binding apply only in their own namespace.
     files: [role.yaml]
     tasks:
       - text: Create the same Role there, from `role.yaml`.
@@ -224,7 +224,7 @@ stops:
           - { can: list secrets, as: 'system:serviceaccount:default:support' }
           - { objects: RoleBinding, where: { roleRef.name: audit } }
         solution: ['kubectl create rolebinding support-audit --role=audit --serviceaccount=default:support']
-      - text: Press "Send a request" to list the Secrets as YAML, in the tool's name.
+      - text: Press "Send a request" to list the Secrets as YAML, as the tool's ServiceAccount.
         afterPrevious: true
         mark: 'key:'
         until: { ran: kubectl get secrets --as=system:serviceaccount:default:support, strict: true, contains: dGVhcG90LTQ3MTE= }

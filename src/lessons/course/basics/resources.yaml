@@ -11,9 +11,9 @@ cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi }
 learned:
   - Reserve CPU and memory for a pod with `requests`.
   - Find out why a pod is Pending.
-  - Tell what a pod reserves from what it really uses.
+  - Distinguish what a pod reserves from what it really uses.
 commands:
-  - { run: kubectl describe pod NAME, text: Its events say why it has no node. }
+  - { run: kubectl describe pod NAME, text: Shows the events that say why a pod has no node. }
   - { run: kubectl describe node NAME, text: Shows what each pod has reserved on a node. }
   - { run: kubectl set resources deployment shop --requests=cpu=600m, text: Changes a request without a file. }
 files:
@@ -253,7 +253,7 @@ stops:
           happens: { succeeds: kubectl exec deployment/photos -- cat /sys/fs/cgroup/cpu.max, contains: max }
       evidence: { text: It uses CPU that others have reserved but leave idle. }
     tasks:
-      - text: Apply `photos.yaml`, and watch the thin bar of what is really used.
+      - text: Apply `photos.yaml`, and watch the thin bar, which shows actual usage.
         told: all
         until:
           - { pods: app=photos, are: ready }
@@ -295,7 +295,7 @@ stops:
         hints:
           - text: Run `kubectl scale deployment shop --replicas=4`.
         solution: [kubectl scale deployment shop --replicas=4]
-    say: A pod that fits nowhere waits as Pending. `kubectl describe` then says "Insufficient cpu", which means reserved, and not busy.
+    say: A pod that fits nowhere waits as Pending. `kubectl describe` then says "Insufficient cpu", which means that the CPUs are reserved, not that they are busy.
 
   - name: Make room
     edit: stock.yaml
@@ -319,7 +319,7 @@ stops:
           - when: [{ objects: Deployment/stock }, { not: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 0 } } } }]
             text: Without a request, the stock pods are guaranteed nothing during the sale. Give them a small one.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 600m } } }
-            text: The shop needs its `600m` during the sale. Give it back, and look at what the stock pods really use.
+            text: The shop needs its `600m` during the sale. Restore that request, and look at what the stock pods really use.
           - when: { objects: Deployment/stock, where: { spec.replicas: { below: 2 } } }
             text: That makes room, but both stock pods have to stay.
           - when: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 3 } } }
@@ -354,7 +354,7 @@ stops:
                             requests:
                               cpu: 500m
           - kubectl apply -f stock.yaml
-    say: The waiting pods started by themselves. Request about what a pod really needs, because nobody else can reserve that room.
+    say: The waiting pods started by themselves. Request roughly what a pod really needs, because no other pod can reserve what it has requested.
 
   - name: 'Puzzle: musical chairs'
     choices: { resource: cpu, pods: deletable }

@@ -87,7 +87,7 @@ stops:
     edit: shop.yaml
     speed: 2
     assumes: { intro: ['1.0', '1.1'], say: [requests] }
-    intro: A rolling update swaps a few pods, and waits until they are ready. Your file still says 1.0, so try it on the way back.
+    intro: A rolling update swaps a few pods, and waits until they are ready. Your file still says 1.0, so try it by going back to that version.
     tasks:
       - text: Change `Recreate` to `RollingUpdate`, and apply the file.
         mark: 'type:'
@@ -99,7 +99,7 @@ stops:
             broken: For a while, no pod was ready, and customers found the door locked.
         hints:
           - when: [*rolling, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:1.0' } } }]
-            text: First take all four pods back. Apply the file with version 1.0.
+            text: First return all four pods to the old version. Apply the file with version 1.0.
         solution:
           - write:
               shop.yaml: |
@@ -337,7 +337,7 @@ stops:
             text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
             rewind: true
           - when: { not: { objects: Deployment/shop, where: { spec.replicas: { atLeast: 4 }, spec.template.spec.containers.0.resources.requests.cpu: 1500m } } }
-            text: The shop needs four pods of the size that they had. Put that back, and change how they are replaced.
+            text: The shop needs four pods with their original requests. Restore those, and change how the pods are replaced.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Going back keeps the old pods, and they give everything away. Start this step again.
             rewind: true
@@ -362,7 +362,7 @@ stops:
           - when: { ran: kubectl rollout history, strict: true, latest: true }
             text: Add `--revision=1` to look inside a revision. `undo` can jump to one with `--to-revision`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: free } } }
-            text: In this release, everything is free again. The price is further back.
+            text: In this release, everything is free again. The price is in an earlier revision.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Opening } } }
             text: Too far! That release is from before you opened.
           - when: [{ ran: kubectl rollout undo, strict: true }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: Soup } } }]
@@ -379,7 +379,7 @@ stops:
       - kubectl patch deployment shop -p '{"spec":{"replicas":4,"strategy":{"type":"RollingUpdate","rollingUpdate":{"maxUnavailable":1}},"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:1.0","env":[{"name":"GREETING","value":"Teapots, 20 coins"}]}]}}}}'
       - kubectl rollout status deployment shop
       - sleep 5
-    prepareReason: From now on, only one pod at a time gives way.
+    prepareReason: From now on, only one pod at a time may be unavailable.
     assumes: { intro: [shop, '1.0', '1.1', requests] }
     intro: The release with the price still runs version 1.0. At the start of this lesson, that update closed your shop.
     tasks:

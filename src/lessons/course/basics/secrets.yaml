@@ -10,7 +10,7 @@ explainedIn: [etcd, kubelet]
 learned:
   - Keep a password in a Secret, and out of your files.
   - Explain why base64 protects nothing.
-  - Mount a Secret as a file that follows its changes.
+  - Mount a Secret as a file that is updated when the Secret changes.
 commands:
   - { run: kubectl create secret generic payment --from-literal=key=teapot123, text: Store a value in a Secret }
   - { run: "kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d", text: Read a value of a Secret }
@@ -90,7 +90,7 @@ stops:
       - kubectl exec deployment/shop -- printenv PAYMENT_KEY | grep -qx teapot123 || kubectl rollout restart deployment shop
       - kubectl rollout status deployment shop
     prepareReason: The next steps use the key from the example.
-    intro: 'A colleague pastes that output into a public chat, with the line `key: dGVhcG90MTIz`. The cook is reading along.'
+    intro: 'A colleague pastes that output into a public chat, with the line `key: dGVhcG90MTIz`. The cook is reading that chat.'
     question:
       ask: A stranger sees the output of `kubectl get secret -o yaml`. Can they get the original value?
       answers:
@@ -243,7 +243,7 @@ stops:
         - text: Only the file
           right: true
           happens: [{ file: /etc/payment/key, in: app=shop, contains: kettle456 }, { pods: app=shop, are: new, count: 0 }]
-      evidence: { text: 'The file followed after a delay, and the variable did not.' }
+      evidence: { text: 'The file was updated after a delay, but the variable was not.' }
     tasks:
       - text: Replace the key in the picture with `kettle456`, press Enter, and watch both copies.
         until: { file: /etc/payment/key, in: app=shop, contains: kettle456 }

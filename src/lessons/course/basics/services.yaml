@@ -204,7 +204,7 @@ stops:
           - &untouched { pods: preview, are: old, where: { metadata.labels.app: shop, metadata.labels.track: preview } }
         hints:
           - when: { not: *untouched }
-            text: Your colleague was still using that pod! Turn back time, and change whom the Service looks for.
+            text: Your colleague was still using that pod! Turn back time, and change the Service's selector.
             rewind: true
           - when: { objects: Service/shop, where: { spec.selector.track: preview } }
             text: Now everything is free for everybody. Your customers love it, but your accountant does not.
@@ -316,7 +316,7 @@ stops:
           - when: [{ objects: Service/stock }, { endpoints: stock, count: 0 }]
             text: No pod wears that label. `kubectl get pods --show-labels` shows what they do wear.
           - when: { objects: Service/stock, where: { spec.ports.0.targetPort: { not: 9090 } } }
-            text: You have the right pod, but the wrong door. Its logs say where it listens.
+            text: You have the right pod, but the wrong port. Its logs say where it listens.
           - text: You need a label and a port. Try `kubectl get pods --show-labels`, and read the logs of the suspects.
         solution:
           - write:

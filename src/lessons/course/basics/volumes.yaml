@@ -365,10 +365,10 @@ stops:
           - { objects: PersistentVolumeClaim/data-baskets-1, are: old }
         hints:
           - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
-            text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
+            text: Disk 1 was deleted with its claim, and so was a customer's basket. Start this step again.
             rewind: true
           - when: [{ pods: baskets-0, are: ready }, { objects: PersistentVolumeClaim/data-baskets-0, are: old }]
-            text: The pod has its old disk back. A disk goes only with its claim, and only once no pod uses it.
+            text: The pod has its old disk back. A disk is deleted only with its claim, and only once no pod uses it.
           - text: Put the name of the claim after `kubectl delete pvc`. A StatefulSet creates any that are missing.
         solution: [kubectl delete pvc data-baskets-0, kubectl scale statefulset baskets --replicas=2]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.

@@ -44,7 +44,7 @@ stops:
     assumes: { say: [nodes, placement] }
     intro: The workers were serviced last night, and `$app` is still down. The work on `$node` is not finished, so that node must stay empty.
     goal:
-      text: All answered for 10 s, nothing on $node
+      text: All requests answered for 10 s, no pods on $node
       seconds: 10
       also:
         - { objects: Node/$node, where: { spec.unschedulable: true } }

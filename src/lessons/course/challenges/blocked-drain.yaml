@@ -51,7 +51,7 @@ stops:
       hints:
         - text: Try the drain, stop it with Ctrl-C, and run `kubectl get pdb`.
           mark: ALLOWED DISRUPTIONS
-        - text: A drain evicts pods, and the API server refuses an eviction that would break a PodDisruptionBudget. With one pod, and one that must stay, none may ever go.
+        - text: A drain evicts pods, and the API server refuses an eviction that would break a PodDisruptionBudget. If the only pod must stay available, it can never be evicted.
         - text: Add a second replica, and then drain.
       solution:
         - kubectl cordon $node

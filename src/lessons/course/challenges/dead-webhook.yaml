@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 marking: strict
 title: No pod can be created
-description: Everything that runs is fine, and nothing new starts.
+description: Running pods are fine, but no new pod starts.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting, cka/architecture, ckad/configuration]
@@ -78,7 +78,7 @@ stops:
           - { run: 'kubectl events --types=Warning | tail -1', mark: failed calling webhook, text: The API server cannot reach a webhook. }
           - { run: 'kubectl events -n $home --types=Warning | tail -1', mark: failed calling webhook, text: The webhook’s own pod is rejected for the same reason. }
       wrongFixes:
-        - text: Deleting the webhook’s configuration ends the outage, and all checking.
+        - text: Deleting the webhook’s configuration ends the outage, but also turns off all checks.
           do: [kubectl delete validatingwebhookconfiguration $checker]
         - text: With `failurePolicy` Ignore, pods get in unchecked whenever the webhook is down.
           do:

@@ -73,7 +73,7 @@ stops:
         view: idea/limits/Deployment/$ns/$app
         look: [outcome/memory]
         commands:
-          - { run: 'kubectl describe pods | grep -m1 -A2 "Last State"', mark: OOMKilled, text: The kernel killed the container for its memory. }
+          - { run: 'kubectl describe pods | grep -m1 -A2 "Last State"', mark: OOMKilled, text: The kernel killed the container for using too much memory. }
           - { run: 'kubectl describe deployment $app | grep -A8 Command', mark: $needs, text: The program takes more than the limit of $limit. }
       wrongFixes:
         - text: Removing the limit lets one faulty worker take a whole node’s memory.

@@ -49,7 +49,7 @@ stops:
     show: [workers]
     intro: The app `$app` counts its starts in a file, and logs the number. It has a bound claim, yet every new pod begins at 1. Fix that, and prove it by replacing the pod.
     goal:
-      text: A new pod remembers an earlier one
+      text: A new pod continues the count of an earlier one
       until:
         - { logs: app=$app, contains: start number }
         - { logs: app=$app, contains: 'start number 1,', count: 0 }

@@ -77,6 +77,6 @@ stops:
           do: [kubectl delete pods --all]
         - text: A new image in one pod lasts only as long as that pod. Its replacement comes from the Deployment.
           do: ['kubectl set image $(kubectl get pods -o name | head -1) $program=$program:$good']
-        - text: More replicas are more pods that cannot pull the image.
+        - text: More replicas only mean more pods that cannot pull the image.
           do: [kubectl scale deployment $app --replicas=5]
     say: The tag $bad does not exist. The strategy Recreate stopped the old pods first; a rolling update would have kept them.

@@ -72,7 +72,7 @@ stops:
         - text: Removing the mount brings the home page back and loses the new file.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/volumeMounts"}]'
-        - text: The file’s path as `mountPath`, without `subPath`, makes a directory of that name.
+        - text: Using the file’s path as `mountPath` without `subPath` creates a directory of that name.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/usr/share/nginx/html/$page"}]'
-    say: The volume covered the directory. `subPath` adds one file, at the price that it is not updated when the ConfigMap changes.
+    say: The volume covered the directory. `subPath` mounts a single file, but that file is not updated when the ConfigMap changes.

@@ -65,4 +65,4 @@ stops:
         - text: Deleting the rule turns the 503 into a 404.
           do:
             - kubectl patch ingress site --type=json -p '[{"op":"remove","path":"/spec/rules/0/http/paths/1"}]'
-    say: The Ingress named a port that the Service does not have. 404 from a controller means that no rule matched, and 503 that a rule leads nowhere.
+    say: The Ingress named a port that the Service does not have. A 404 from the controller means that no rule matched. A 503 means that the backend has no endpoints.

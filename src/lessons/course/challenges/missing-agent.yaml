@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 marking: strict
 title: One node is not monitored
-description: A DaemonSet is complete, and still misses a node.
+description: A DaemonSet reports all pods ready, but one node has none.
 topic: scheduling
 difficulty: easy
 domains: [cka/workloads, ckad/design]

@@ -31,7 +31,7 @@ stops:
     show: [workers, users, services]
     intro: The new version of `$app` worked in the test cluster, with `$variable` set to `$sample`. Here its containers do not even start.
     goal:
-      text: All answered for 10 s, with $variable set
+      text: All requests answered for 10 s, with $variable set
       seconds: 10
       also:
         - { succeeds: kubectl exec deployment/$app -- printenv $variable, contains: $sample }
@@ -49,7 +49,7 @@ stops:
         - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'not found'
         - text: A container cannot start until every ConfigMap and key that its environment names is there. The kubelet keeps trying.
-        - text: Create what the pods wait for.
+        - text: Create what the pods are waiting for.
       solution:
         - kubectl create configmap $app-$suffix --from-literal=$key=$sample
       cause:

@@ -74,6 +74,6 @@ stops:
       wrongFixes:
         - text: Restarting the app does not help, because no request gets as far as its pods.
           do: [kubectl rollout restart deployment $app]
-        - text: Restarting CoreDNS replaces the pods that it has, and it has none.
+        - text: Restarting CoreDNS only replaces its existing pods, and it has none.
           do: [kubectl rollout restart deployment coredns -n kube-system]
     say: Without CoreDNS no name can be resolved. When your own namespace looks right, look at kube-system.

@@ -42,7 +42,7 @@ stops:
     show: [workers, users, services]
     intro: The pods of `$app` got a health check, to make them more reliable. Keep the check, and get the visitors back.
     goal:
-      text: All answered for 10 s, with a probe
+      text: All requests answered for 10 s, with a probe
       seconds: 10
       also:
         - { pods: app=$app, are: ready, where: { spec.containers.0.readinessProbe: '*' } }
@@ -67,7 +67,7 @@ stops:
         - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'Readiness probe failed'
         - text: A pod gets requests only while its readiness probe passes. This server has a page at `/`, and no other.
-        - text: Point the probe at a page that exists, with `kubectl edit deployment $app` or in one line.
+        - text: Point the probe at a page that exists, with `kubectl edit deployment $app` or with a single command.
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'
       cause:

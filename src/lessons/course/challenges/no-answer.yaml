@@ -59,7 +59,7 @@ stops:
             spec.template.spec.containers.0.volumeMounts: '*'
         - { objects: Service/$app, where: { spec.selector.pod-template-hash: { exists: false } } }
         - { reaches: Service/default/$app, contains: Welcome to $app.example }
-      unmet: Requests are answered, but the Service has to select the pods of `$app`, also after its next release.
+      unmet: Requests are answered, but the Service has to select the pods of `$app`, even after its next release.
       unmetIf:
         - when: { not: *kept }
           text: The Deployment has to keep its three replicas and its page.

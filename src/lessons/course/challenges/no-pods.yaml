@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 marking: strict
 title: Where are the pods?
-description: The Deployment wants three, and there is not even a pending one.
+description: The Deployment wants three pods, but there is not even a Pending one.
 topic: configuration
 difficulty: medium
 domains: [ckad/configuration, cka/workloads]
@@ -45,9 +45,9 @@ stops:
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users, services]
-    intro: The Deployment wants three pods, and there are none to look at. The new budget of this namespace has to stay as it is.
+    intro: The Deployment wants three pods, and there are none to look at. The new quota of this namespace has to stay as it is.
     goal:
-      text: All answered for 10 s by three pods, within the quota
+      text: All requests answered for 10 s by three pods, within the quota
       seconds: 10
       also:
         - { objects: ResourceQuota/budget, where: { spec.hard.requests.$resource: $hard, status.used.requests.$resource: { above: 0 } } }
@@ -68,7 +68,7 @@ stops:
         - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets --show-events`.
           mark: 'failed quota'
         - text: When a quota limits the requests of a resource, the API server rejects every pod that does not request it.
-        - text: Give the pods a request of which three fit into the quota.
+        - text: Give the pods a request small enough for three of them to fit into the quota.
       solution:
         - kubectl set resources deployment $app --requests=$resource=$fits
       cause:

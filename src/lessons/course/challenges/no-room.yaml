@@ -48,7 +48,7 @@ stops:
     assumes: { say: [nodes] }
     intro: Somebody gave `$app` a small resource request. Now none of its pods is running. They should keep a request.
     goal:
-      text: All answered for 10 s, with a request
+      text: All requests answered for 10 s, with a request
       seconds: 10
       also:
         - { pods: app=$app, are: ready, count: 3.., where: { spec.containers.0.resources.requests.$resource: { above: 0 } } }

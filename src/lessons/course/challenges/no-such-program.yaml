@@ -55,7 +55,7 @@ stops:
         - text: Run `kubectl describe pods --show-events`. What did the runtime try to start?
           mark: executable file not found
         - text: '`command` replaces the image’s ENTRYPOINT. What follows the image in `docker run` belongs in `args`.'
-        - text: Rename `command` to `args`, with `kubectl edit deployment $app` or in one line.
+        - text: Rename `command` to `args`, with `kubectl edit deployment $app` or with a single command.
       solution:
         - kubectl patch deployment $app --type=json -p '[{"op":"move","from":"/spec/template/spec/containers/0/command","path":"/spec/template/spec/containers/0/args"}]'
       cause:
@@ -63,7 +63,7 @@ stops:
         look: [failure/cause]
         commands:
           - { run: 'kubectl events --types=Warning | grep -m1 Failed', mark: executable file not found, text: The runtime took the first flag for the name of a program. }
-          - { run: 'kubectl describe deployment $app | grep -A2 Command', mark: -text=, text: The flags stand where the program should. }
+          - { run: 'kubectl describe deployment $app | grep -A2 Command', mark: -text=, text: The flags are where the program’s name should be. }
       wrongFixes:
         - text: Removing `command` also removes the flags, so the server does not listen on port $port.
           do:

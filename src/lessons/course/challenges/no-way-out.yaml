@@ -45,7 +45,7 @@ stops:
     show: [workers, users]
     intro: In `$ns`, the pod `$caller` may call `$app` but not `admin`. Since `policy.yaml` was applied, its calls to `http://$app` time out too.
     goal:
-      text: All answered for 10 s, admin out of reach
+      text: All requests answered for 10 s, admin out of reach
       also:
         - { pods: admin, namespace: $ns, are: ready }
         - { connects: 'Pod/$ns/admin:80', from: $caller, namespace: $ns, count: 0 }
@@ -58,7 +58,7 @@ stops:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: Requests are answered, but `admin` has to run as before, and `$caller` has to look up names without reaching it.
+      unmet: Requests are answered, but `admin` has to run as before, and `$caller` must be able to resolve names but not to reach it.
       unmetIf:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
@@ -73,7 +73,7 @@ stops:
         view: idea/namespaces/Pod/$ns/$caller
         look: [search]
         commands:
-          - { run: 'kubectl exec $caller -- wget -q -O- $(kubectl get service $app -o jsonpath={.spec.clusterIP}) | grep title', mark: Welcome, text: 'By its address, the Service answers.' }
+          - { run: 'kubectl exec $caller -- wget -q -O- $(kubectl get service $app -o jsonpath={.spec.clusterIP}) | grep title', mark: Welcome, text: 'The Service answers when it is called by its IP address.' }
           - { run: kubectl exec $caller -- nslookup -timeout=1 $app, mark: timed out, text: The DNS server cannot be reached. }
       wrongFixes:
         - text: Deleting the policy lets the pod reach everything.

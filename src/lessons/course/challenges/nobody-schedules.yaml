@@ -52,4 +52,4 @@ stops:
         - text: New pods need a scheduler too.
           do:
             - "kubectl delete pods -l app=$app"
-    say: "No scheduler was running, so nothing reported a failure. A pod that is Pending without events has not been looked at."
+    say: "No scheduler was running, so nothing reported a failure. If a Pending pod has no events, no scheduler has looked at it."

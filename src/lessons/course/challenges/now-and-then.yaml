@@ -45,7 +45,7 @@ stops:
     assumes: { say: [$pod, requests] }
     intro: Visitors say that reloading helps. Every pod is healthy, and the new pod `$pod` has to keep running.
     goal:
-      text: All answered for 10 s, $pod running
+      text: All requests answered for 10 s, $pod running
       seconds: 10
       also:
         - { pods: $pod, are: ready, where: { spec.containers.0.image: $image } }
@@ -76,9 +76,9 @@ stops:
           - { run: kubectl get service $app -o wide, mark: app=$app, text: The Service selects every pod with this label. }
           - { run: kubectl get pods -l app=$app, mark: $pod, text: One of the four is not a web server. }
       wrongFixes:
-        - text: Deleting `$pod` stops the errors, and whatever needs that pod.
+        - text: Deleting `$pod` stops the errors, but breaks whatever needs that pod.
           do: [kubectl delete pod $pod]
-        - text: Session affinity hides the errors from some visitors, and sends all requests of the others to the wrong pod.
+        - text: Session affinity hides the errors from some visitors, and sends the other visitors to the wrong pod every time.
           do:
             - kubectl patch service $app -p '{"spec":{"sessionAffinity":"ClientIP"}}'
     say: The pod `$pod` had the app’s label, so it got a quarter of the requests. When a fixed share fails, look for one endpoint that does not belong.

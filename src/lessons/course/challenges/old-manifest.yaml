@@ -39,7 +39,7 @@ stops:
     assumes: { say: [requests] }
     intro: The app `$app` is moving here from a very old cluster. Its Service has arrived, but `kubectl apply -f app.yaml` fails. The file has to work from now on.
     goal:
-      text: All answered for 10 s, and app.yaml applies
+      text: All requests answered for 10 s, and app.yaml applies
       also:
         - { pods: app=$app, are: ready, count: $replicas }
         - { succeeds: kubectl apply -f app.yaml, contains: deployment.apps/$app }

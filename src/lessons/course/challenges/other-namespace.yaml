@@ -58,7 +58,7 @@ stops:
       hints:
         - text: Run `kubectl logs deployment/$app`, and then `kubectl get services -A`.
           mark: $backend
-        - text: A short name finds only Services in the caller’s own namespace. Any other is called `NAME.NAMESPACE`.
+        - text: A short name finds only Services in the caller’s own namespace. For any other Service, use `NAME.NAMESPACE`.
         - text: Add the namespace to the address.
       solution:
         - kubectl set env deployment/$app BACKEND_URL=http://$backend.$ns

@@ -79,4 +79,4 @@ stops:
         - text: Removing the node selector starts the pods everywhere but on their own node.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"remove","path":"/spec/template/spec/nodeSelector"}]'
-    say: The pods selected the node but did not tolerate its taint. A selector says where a pod must go, and a toleration where it may.
+    say: The pods selected the node but did not tolerate its taint. A selector says where a pod must go, and a toleration says where it is allowed to go.

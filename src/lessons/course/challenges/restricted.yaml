@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 marking: strict
 title: Not in this namespace
-description: The Deployment was accepted, and its pods are not.
+description: The Deployment was accepted, but its pods are rejected.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, cka/architecture]

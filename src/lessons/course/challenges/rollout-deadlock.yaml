@@ -71,7 +71,7 @@ stops:
       hints:
         - text: Describe the pending pod, and then look at the strategy in `kubectl describe deployment $app`.
           mark: RollingUpdateStrategy
-        - text: 25 % of three pods, rounded down, is none. So the rollout removes no old pod before a new one is ready, and the new one has no node until an old one is removed.
+        - text: 25 % of three pods rounds down to zero. So the rollout removes no old pod before a new one is ready, and the new one has no node until an old one is removed.
         - text: Allow one pod to be unavailable.
       solution:
         - kubectl patch deployment $app -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
@@ -80,7 +80,7 @@ stops:
         look: [rule]
         commands:
           - { run: 'kubectl events --types=Warning | tail -1', mark: anti-affinity, text: Every worker already has an old pod. }
-          - { run: 'kubectl describe deployment $app | grep -E "^Replicas|Strategy"', mark: 25% max unavailable, text: 'Of three pods, that is none.' }
+          - { run: 'kubectl describe deployment $app | grep -E "^Replicas|Strategy"', mark: 25% max unavailable, text: 'With three pods, that rounds down to zero.' }
       wrongFixes:
         - text: Removing the anti-affinity lets one node’s failure take several pods.
           do:
@@ -88,4 +88,4 @@ stops:
         - text: The strategy Recreate finishes, but stops all pods in every update.
           do:
             - kubectl patch deployment $app -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-    say: The rollout waited for a fourth pod, and the scheduler for a free node. With one pod on every node, an update has to remove before it adds.
+    say: The rollout waited for a fourth pod, and the scheduler waited for a free node. With a pod on every node, an update has to remove an old pod first.

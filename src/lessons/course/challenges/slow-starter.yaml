@@ -73,10 +73,10 @@ stops:
         view: idea/probes/Deployment/$ns/$app
         look: [verdict/alive]
         commands:
-          - { run: 'kubectl events | grep Killing', mark: failed liveness probe, text: The kubelet itself ends the containers. }
+          - { run: 'kubectl events | grep Killing', mark: failed liveness probe, text: The kubelet itself kills the containers. }
           - { run: kubectl logs deployment/$app --previous, mark: loading, text: The app had not finished loading. }
       wrongFixes:
-        - text: Deleting the liveness probe leaves a server that hangs in place forever.
+        - text: Deleting the liveness probe means that a hung server is never restarted.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
         - text: A high failure threshold gets the app through its start, but also delays every later restart.

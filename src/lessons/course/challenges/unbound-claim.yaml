@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 marking: strict
 title: Waiting for a disk
-description: A pod waits for its claim, and the claim for nothing.
+description: A pod waits for its claim, and the claim never gets a volume.
 topic: storage
 difficulty: easy
 domains: [cka/storage, ckad/design]
@@ -74,7 +74,7 @@ stops:
           - { run: kubectl events --for pvc/$app-data, mark: not found, text: The claim names a class that does not exist. }
           - { run: kubectl get storageclasses, mark: standard, text: This cluster has only one. }
       wrongFixes:
-        - text: An emptyDir starts the pod, and is deleted with it.
+        - text: An emptyDir lets the pod start, but is deleted with the pod.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'
         - text: A new pod waits for the same claim.

@@ -57,7 +57,7 @@ stops:
       hints:
         - text: Run `kubectl describe hpa $app`, and read its conditions.
           mark: missing request
-        - text: A CPU target in percent is a share of what the container requests. Without a request there is nothing to divide by.
+        - text: A CPU utilization target is a percentage of the container’s request. Without a request there is nothing to divide by.
         - text: Give the container a CPU request.
       solution:
         - kubectl set resources deployment $app --requests=cpu=500m

@@ -53,7 +53,7 @@ stops:
     assumes: { say: [$caller] }
     intro: Since the security review, calls from the pod `$caller` to `$app` time out. Other pods, such as `stranger`, have to stay locked out.
     goal:
-      text: All answered for 10 s, other pods locked out
+      text: All requests answered for 10 s, other pods locked out
       seconds: 10
       also:
         - { objects: NetworkPolicy, where: { spec.policyTypes: { contains: Ingress } } }

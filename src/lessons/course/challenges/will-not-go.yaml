@@ -158,7 +158,7 @@ stops:
           mark: finalizers
         - text: The operator removes its finalizer when its work is done. Find out what holds it up, with `kubectl logs deployment/shop-operator --tail=3`.
           mark: missing permission
-        - text: Let the ClusterRole `shop-operator` create and patch Jobs, with `kubectl edit` or in one line.
+        - text: Let the ClusterRole `shop-operator` create and patch Jobs, with `kubectl edit` or with a single command.
       solution:
         - kubectl patch clusterrole shop-operator --type=json -p '[{"op":"replace","path":"/rules/3/verbs","value":["list","watch","create","patch","delete"]}]'
       cause:
@@ -168,7 +168,7 @@ stops:
           - { run: kubectl get shop $town -o yaml, mark: orrery.local/shop-operator, text: The deletion waits for the operator's finalizer. }
           - { run: kubectl logs deployment/shop-operator --tail=1, mark: missing permission, text: The operator may not create the Job that saves the orders. }
       wrongFixes:
-        - text: Removing the finalizer by hand ends the wait, but skips the work that it stood for.
+        - text: Removing the finalizer by hand ends the wait, but skips the work that it was waiting for.
           do:
             - kubectl patch shop $town --type=merge -p '{"metadata":{"finalizers":null}}'
         - text: '`--force` does not override a finalizer.'

@@ -62,7 +62,7 @@ stops:
         - text: Run `kubectl describe service $app`. To which port does it send requests?
           mark: 'TargetPort:'
         - text: A Service’s targetPort has to be the port on which the container listens. See `kubectl describe deployment $app`.
-        - text: Set targetPort to $port, with `kubectl edit service $app` or in one line.
+        - text: Set targetPort to $port, with `kubectl edit service $app` or with a single command.
       solution:
         - kubectl patch service $app -p '{"spec":{"ports":[{"port":80,"targetPort":$port}]}}'
       cause:

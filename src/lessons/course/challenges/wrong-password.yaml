@@ -82,7 +82,7 @@ stops:
       hints:
         - text: See what the app really gets, with `kubectl exec deployment/$app -- printenv PGPASSWORD`. Compare it with `kubectl get secrets -o yaml`.
           mark: 'password:'
-        - text: '`kubectl create secret` and `stringData` encode a value for you. One that was encoded before is encoded twice. A container reads its variables only when it starts.'
+        - text: '`kubectl create secret` and `stringData` encode a value for you. A value that you have already encoded ends up encoded twice. A container reads its variables only when it starts.'
         - text: Store the plain password, and restart the app.
       solution:
         - kubectl patch secret $app-db -p '{"stringData":{"password":"$password"}}'

@@ -11,7 +11,7 @@ learned:
   - Explain how components work together without calling each other.
 commands:
   - { run: kubectl get deployment shop -o yaml, text: Show an object as it is stored }
-  - { run: kubectl get pods --watch, text: Be told of every change to pods }
+  - { run: kubectl get pods --watch, text: Watch every change to pods }
 cluster: { version: '1.36', workers: 2 }
 stops:
   - name: Everything is an object
@@ -34,7 +34,7 @@ stops:
       - kubectl create serviceaccount monitor
       - kubectl create role reader --verb=get,list --resource=pods
     assumes: { intro: [shop], say: [2] }
-    intro: Whoever writes here controls the shop, so the API server checks who is calling, and what they may do. Your monitoring program is known, but has no rights.
+    intro: Whoever can write objects controls the shop, so the API server checks who is calling, and what they may do. Your monitoring program is known, but has no rights.
     tasks:
       - text: Let it list pods. Use the switch to give it the Role `reader`.
         told: [reader]
@@ -56,13 +56,13 @@ stops:
       - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     assumes: { intro: [kind-worker, nodes, placement], say: [nodes] }
-    intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of kind-worker, and tries to close worker2.
+    intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of kind-worker, and tries to cordon worker2.
     question:
       ask: With the credentials of one node, somebody tries to change another node. Does it work?
       answers:
         - text: Yes, every node is trusted
           misconception: kubelet-may-all
-          reply: A node is trusted only with itself and its own pods.
+          reply: A node may change only itself and its own pods.
           happens: { objects: Node, where: { spec.unschedulable: true } }
         - text: Yes, but a controller undoes it
           reply: Nothing has to be undone, because the checks come before the write.
@@ -93,7 +93,7 @@ stops:
           right: true
           happens: { seconds: 0 }
         - text: At its next round, once a minute
-          reply: There are no rounds. It is told of each pod as soon as that is stored.
+          reply: There are no rounds. It is notified as soon as a pod is stored.
           happens: { seconds: 30.. }
       evidence:
         text: The outlined scheduler has already given the new pod a node.
@@ -102,7 +102,7 @@ stops:
     do:
       - kubectl scale deployment shop --replicas=2
     until: { pods: app=shop, are: placed, count: 2 }
-    say: 'The scheduler asked once to be told of every change to pods. That open request is a watch, and every component has some.'
+    say: 'The scheduler asked once to be notified of every change to pods. That open request is a watch, and every component uses them.'
 
   - name: Cut the scheduler off
     choices: { layers: 'traffic,components' }
@@ -136,7 +136,7 @@ stops:
   - name: After an outage
     choices: { layers: 'traffic,components' }
     assumes: { intro: [placement], say: [3, nodes] }
-    intro: The third pod is still waiting. It was announced while the scheduler could not listen.
+    intro: The third pod is still waiting. It was created while the scheduler was cut off.
     question:
       ask: The scheduler was cut off when a pod was created. What happens when it is back?
       answers:

@@ -17,7 +17,7 @@ stops:
     view: map
     choices: { layers: 'components,rules' }
     show: [workers, containerd, cni]
-    intro: Nobody can visit your shop without an address. Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
+    intro: Nobody can visit your shop without an address. Before a pod’s first container starts, containerd calls the node’s network plugin. The interface for that call is named CNI.
     docker: The plugin does the job of Docker’s bridge network, but across computers.
     button: Start the shop
     do:
@@ -175,4 +175,4 @@ stops:
         mark: veth
         solution:
           - ssh kind-worker ip route
-    say: A virtual cable, called a veth pair, joins the pod to its node. A route leads the pod’s address there.
+    say: A virtual cable, called a veth pair, joins the pod to its node. A route sends traffic for the pod’s address through it.

@@ -185,4 +185,4 @@ stops:
         until: [{ faults: runtime-stop, count: 0 }, { pods: app=shop, are: new }, { pods: app=shop, are: unready, count: 0 }]
         solution:
           - heal: all
-    say: Running containers outlive containerd, but none can be started or stopped without it. If it stays away, the kubelet reports its node as NotReady.
+    say: Running containers outlive containerd, but none can be started or stopped without it. If it stays down, the kubelet reports its node as NotReady.

@@ -43,7 +43,7 @@ stops:
     do:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
     until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 24.. }]
-    say: The shop is open again. One controller made a ReplicaSet, which holds the number. A second counted no pods, and created three.
+    say: The shop is open again. One controller made a ReplicaSet, which holds the number. A second controller found no pods, and created three.
     notes: Point out that the controller only writes pod objects. It starts nothing.
 
   - name: Compare, and close the gap
@@ -86,7 +86,7 @@ stops:
         - text: A new pod with a new name appears
           right: true
           happens: { pods: app=shop, are: new }
-      evidence: { text: 'The controller counted one too few, and created one.' }
+      evidence: { text: 'The controller saw that a pod was missing, and created one.' }
     tasks:
       - text: Click a pod to delete it.
         told: all

@@ -112,7 +112,7 @@ stops:
           right: true
           happens: { output: Welcome }
         - text: No, the whole pod network is down too
-          reply: CoreDNS is only a phone book. The lines work without it.
+          reply: CoreDNS is only a phone book. Calls by number work without it.
           happens: { output: Welcome, count: 0 }
       evidence:
         text: The marked line is the shop’s answer to a call by address.

@@ -58,7 +58,7 @@ stops:
           - when: { running: etcd, count: ..1 }
             text: Too many members are stopped. Click one to start it again.
         solution: ['kubectl patch configmap orrery-price -p ''{"data":{"price":"12"}}''']
-    say: 'A write counts once more than half of the members have it. That majority is the quorum: two of three.'
+    say: 'A write is committed when more than half of the members have it. That majority is the quorum: two of three.'
     notes: Ask why half is not enough. Any two majorities share a member, so nothing that was confirmed can be forgotten.
 
   - name: Without a majority

@@ -2,7 +2,7 @@ lesson: 2
 revision: 4
 marking: strict
 title: kubectl
-tagline: You ask. Who acts?
+tagline: Who carries out my commands?
 description: kubectl is how you talk to a cluster. Ask it for a pod, and see what “created” and “deleted” really promise.
 minutes: 6
 parts: [kubectl]
@@ -69,7 +69,7 @@ stops:
     choices: { layers: 'components' }
     show: [kubectl, scheduler, workers, kubelet]
     assumes: { intro: [nodes, placement], say: [nodes] }
-    intro: You could close your laptop now. Others have already found your pod. The scheduler has picked a node, and that node's agent is downloading the image.
+    intro: You could close your laptop now. Other components have already found your pod. The scheduler has picked a node, and that node's agent is downloading the image.
     button: Let them finish
     until: { pods: app=shop, are: ready }
     say: Seconds later a worker runs the pod. You never said which one, or how. The next chapters introduce the components that did the work.
@@ -123,7 +123,7 @@ stops:
       - wait: { pods: slow, are: ready }
       - sleep 2
     assumes: { intro: [trial, slow, requests], say: [requests] }
-    intro: We have removed the trial. Another pod, slow, runs a program that does not react when it is asked to stop.
+    intro: We have removed the test pod. Another pod, named slow, runs a program that does not react when it is asked to stop.
     question:
       ask: You delete a pod whose program ignores the request to stop. When is it gone?
       answers:
@@ -175,4 +175,4 @@ stops:
         until: [{ succeeds: kubectl get pods }, { ran: kubectl get }]
         solution:
           - mv away .kube/config; kubectl get pods
-    say: The cluster does not need kubectl. It only turns your commands into web requests, which any program with your keys can send.
+    say: The cluster does not need kubectl. All that kubectl does is turn your commands into web requests, which any program with your keys can send.

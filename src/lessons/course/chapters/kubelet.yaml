@@ -170,7 +170,7 @@ stops:
     do:
       - break: { kind: kubelet-stop, target: kind-worker }
     until: { objects: Node/kind-worker, where: { status.conditions.Ready.status: Unknown } }
-    say: The cluster waits 50 seconds from the last heartbeat. Beyond that the node counts as lost, though its container never stops.
+    say: The cluster waits 50 seconds from the last heartbeat. After that the node counts as lost, though its container never stops.
     notes: Ask what a shorter limit would cost. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
 
   - name: Who starts the control plane?

@@ -7,7 +7,7 @@ description: The scheduler filters out the nodes that have no room, scores the r
 minutes: 7
 parts: [scheduler]
 learned:
-  - Tell from the requests whether a pod fits on a node.
+  - Use CPU requests to work out whether a pod fits on a node.
   - Keep new pods off a node with a taint or a cordon.
   - Explain why running pods never move to an empty node.
 commands:
@@ -189,7 +189,7 @@ stops:
       answers:
         - text: They are evicted at once
           misconception: cordon-evicts
-          reply: Only the scheduler looks at a cordon, and it has finished with these pods.
+          reply: Only the scheduler looks at a cordon, and these pods are already scheduled.
           happens: { pods: app=shop, node: kind-worker, count: 0 }
         - text: They keep running there
           right: true

@@ -67,7 +67,7 @@ stops:
       - sleep 10
       - wait: { pods: stray, are: ready }
     assumes: { intro: [shop, stray, requests] }
-    intro: 'Labels are name tags on pods. This Service looks for `app=shop`: that is its selector. A colleague’s test pod, stray, has another label.'
+    intro: 'Labels are name tags on pods. This Service looks for `app=shop`: that is its selector. A colleague’s test pod, named stray, has another label.'
     tasks:
       - text: Give the test pod the shop’s label, and watch the browser.
         example: kubectl label pod stray app=shop --overwrite

@@ -95,7 +95,7 @@ stops:
             - kubectl create namespace brook
             - kubectl create deployment $app -n brook --image=nginx:1.27
           checks:
-            - text: The autoscaler has the target and the bounds.
+            - text: The autoscaler has the right target, minimum and maximum.
               until: { objects: HorizontalPodAutoscaler/$app, namespace: brook, where: { spec.scaleTargetRef.name: $app, spec.minReplicas: 2, spec.maxReplicas: $most, spec.metrics.*.resource: { has: { name: cpu, target.averageUtilization: $percent } } } }
             - text: It has a stabilization window of $window seconds for scaling down.
               until: { objects: HorizontalPodAutoscaler/$app, namespace: brook, where: { spec.behavior.scaleDown.stabilizationWindowSeconds: $window } }
@@ -115,7 +115,7 @@ stops:
             - Its volumes are kept when their claim is deleted, and are created only once a pod needs them.
             - Make it the only default class.
           checks:
-            - text: The class has the provisioner, the reclaim policy and the binding mode.
+            - text: The class has the right provisioner, reclaim policy and binding mode.
               until: { objects: StorageClass/$class, where: { provisioner: rancher.io/local-path, reclaimPolicy: Retain, volumeBindingMode: WaitForFirstConsumer } }
             - text: It is the only default class.
               until:
@@ -273,7 +273,7 @@ stops:
                 - { objects: NetworkPolicy, namespace: fen, where: { spec.ingress.*.ports.*.port: 80 } }
                 - { connects: 'Pod/fen/api:80', from: web, namespace: glade }
                 - { connects: 'Pod/fen/admin:80', from: web, namespace: glade, count: 0 }
-            - text: No other pod reaches `api`, neither from `glade` nor with that label from elsewhere.
+            - text: No other pod in `glade` reaches `api`, and neither does a pod with that label in another namespace.
               until:
                 - { objects: NetworkPolicy, namespace: fen, count: 2.. }
                 - { connects: 'Pod/fen/api:80', from: web, namespace: glade }

@@ -210,7 +210,7 @@ stops:
               until: { pods: app=orders, namespace: fjord, where: { metadata.ownerReferences: '*', spec.volumes.*.emptyDir: '*', spec.containers.busybox.volumeMounts.*.mountPath: { oneOf: [/var/log/app, /var/log/app/, /var/log] } } }
             - text: A ready pod has the container `shipper`.
               until: { pods: app=orders, namespace: fjord, are: ready, where: { spec.*.shipper.image: 'busybox:1.36' } }
-            - text: The log of `shipper` shows the orders, and the app has its own command.
+            - text: The log of `shipper` shows the orders, and the app’s command is unchanged.
               until:
                 - { logs: app=orders, namespace: fjord, container: shipper, contains: order $code shipped }
                 - { objects: Deployment/orders, namespace: fjord, where: { spec.template.spec.*.shipper.volumeMounts: '*', spec.template.spec.containers.busybox.command.2: { contains: 'shipped" >> /var/log/app/orders.log; sleep 15; done' } } }

@@ -2,8 +2,8 @@ lesson: 2
 revision: 2
 marking: strict
 title: 'Lab: who does what in a cluster'
-tagline: Find out whose turn it is
-description: The lab for the lecture on the architecture of Kubernetes. Students deploy an app, predict what components do, take over the scheduler’s job, and repair a cluster twice. Each student gets other names.
+tagline: Find out which component acts next
+description: The lab for the lecture on the architecture of Kubernetes. Students deploy an app, predict what components do, take over the scheduler’s job, and repair a cluster twice. Each student gets different object names.
 minutes: 60
 cluster: { version: '1.36', workers: 3 }
 vary:
@@ -209,7 +209,7 @@ stops:
       - sleep 30
       - kubectl scale deployment $app --replicas=5
     assumes: { intro: [kind-control-plane, 5, 3, nodes] }
-    intro: Last night, a colleague tidied up some files on the node `kind-control-plane`. Work out whose turn it is, and then how that part is started.
+    intro: Last night, a colleague tidied up some files on the node `kind-control-plane`. Work out which component should act next, and then how it is started.
     tasks:
       - text: You have asked for 5 pods, but get only 3. Repair the cause, so that the Deployment has 5 ready replicas.
         points: 4

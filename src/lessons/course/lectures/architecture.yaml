@@ -203,7 +203,7 @@ stops:
         - text: The node watches the API server
           right: true
     say: The kubelet keeps a connection to the API server open, and hears of each change that concerns it. This is called a watch.
-    notes: 'The first answer is tempting. Let neighbours argue for a minute, and count again. Then name the gain: since no part knows another, each can crash, restart or be replaced by itself.'
+    notes: 'The first answer is tempting. Let neighbours argue for a minute, and count again. Then explain the benefit: since no component calls another directly, each can crash, restart or be replaced on its own.'
 
   - name: 'API server: one door'
     minutes: 2
@@ -256,7 +256,7 @@ stops:
       - kubectl scale deployment shop --replicas=6
     until: [{ pods: app=shop, are: ready, count: 4 }, { objects: Event, where: { reason: FailedCreate } }]
     say: The API server stores “six replicas”, but refuses pods 5 and 6.
-    notes: 'The number six was stored, because the quota counts only pods. It is a controller that is refused when it creates them: components pass the same checks as people.'
+    notes: 'The number six was stored, because the quota counts only pods. The refusal goes to the controller that creates them: components pass the same checks as people.'
 
   - name: Without the API server
     minutes: 3
@@ -366,7 +366,7 @@ stops:
         - text: Two
           reply: Two of four are only half, which is not a majority.
         - text: Three
-          reply: One member alone is a majority only of one.
+          reply: One member out of four is not a majority.
     say: A majority of four is three. That is why clusters have three or five members.
     notes: Let the class work out the numbers for five and seven members. More members also make each write wait for more disks.
 
@@ -549,8 +549,8 @@ stops:
       - kubectl scale deployment shop --replicas=5
       - sleep 30; kubectl get pods
     until: { pods: app=shop, are: unplaced, count: 2 }
-    say: The chain stops exactly where the missing part would have written.
-    notes: 'Turn this into a method for debugging: find the last step that was taken, and you know whose turn it is. No pod points to a controller, no node to the scheduler, and no container to the kubelet.'
+    say: The chain stops at the step that the missing component would have taken.
+    notes: 'Turn this into a method for debugging: find the last step that was taken, and you know which component is next. If there is no pod, check the controller. If the pod has no node, check the scheduler. If it has no container, check the kubelet.'
 
   - name: 'Kubelet and runtime: a pod becomes a process'
     minutes: 4
@@ -638,7 +638,7 @@ stops:
       - break: { kind: kubelet-stop, target: kind-worker }
     until: { objects: Node/kind-worker, where: { status.conditions.Ready.status: Unknown } }
     say: The control plane knows only what it is told.
-    notes: 'Ask how the control plane could tell a dead machine from a dead kubelet or a cut cable. It cannot, because all three are silence. That explains why it is slow to replace a silent node’s pods.'
+    notes: 'Ask how the control plane could tell a dead machine from a dead kubelet or a cut cable. It cannot, because in all three cases the heartbeats just stop. That explains why it is slow to replace a silent node’s pods.'
 
   - name: A node dies
     minutes: 4
@@ -671,7 +671,7 @@ stops:
       - break: { kind: node-power-off, target: kind-worker }
     until: [{ pods: app=shop, are: new }, { pods: app=shop, are: ready, count: 3 }, { requests: pods, count: 3.. }]
     say: Under a minute to notice, and five more in case the node comes back.
-    notes: 'Before each step, let the class say who acts next. Watch the customers: some fail until the node is NotReady, and then the other pods serve them all. Replicas keep a shop open, and the replacement only restores the reserve.'
+    notes: 'Before each step, let the class say who acts next. Watch the customers: some fail until the node is NotReady, and then the other pods serve them all. Replicas keep a shop open, and the replacement only restores the spare capacity.'
 
   - name: A node is drained
     minutes: 2
@@ -821,8 +821,8 @@ stops:
           reply: Without it, the pods would exist, but not start.
         - text: etcd
           reply: The Deployment was stored, and the API server answers.
-    say: Creating pods is a controller’s job. Find the last step, and you know whose turn it is.
-    notes: Use this to see what has stuck. For each wrong answer, ask what they would see if that part were down.
+    say: Creating pods is a controller’s job. Find the last step, and you know which component is next.
+    notes: Use this to see what the class remembers. For each wrong answer, ask what they would see if that part were down.
 
   - name: What you need in the lab
     minutes: 1
@@ -838,8 +838,8 @@ stops:
     bullets:
       - You store a desired state. The API server checks it, and etcd keeps it.
       - Controllers create pods, the scheduler places them, and kubelets run them.
-      - No part is in charge. Those that decide watch the API server, and each closes one gap.
-      - Customers need only pods and rules, so they outlast the control plane.
+      - No component is in charge. Those that make decisions watch the API server, and each has one job.
+      - Requests need only pods and the nodes’ rules, so they work without the control plane.
     notes: 'Go back to the list on the board, and let the class name the component for each item. Then hand out the link to the lab, in which they repair a cluster with this method.'
 
   - name: All eight parts

@@ -113,7 +113,7 @@ stops:
             - "docker exec kind-control-plane sed -i 's/- kube-apiserver$/&\\n    - --max-requests-inflight=2000/' /etc/kubernetes/manifests/kube-apiserver.yaml"
             - sleep 90
           works: false
-          text: The limit on requests was what protected the server. With more seats, it holds even more lists in memory.
+          text: The limit on requests was what protected the server. With more concurrent requests, it holds even more lists in memory.
         - label: Give the agent a small priority level
           do: [kubectl apply -f fairness.yaml]
           works: true
@@ -129,4 +129,4 @@ stops:
           works: true
           text: With `limit`, the server holds only one page for each request. A watch would be cheaper still, because it sends only what changes.
           shows: { containers: app=telemetry, count: 3 }
-    say: The load of a DaemonSet grows with the number of nodes, and the cost of a list with the cluster. Give such clients their own priority level, and roll them out in stages.
+    say: The load of a DaemonSet grows with the number of nodes, and the cost of a list grows with the cluster. Give such clients their own priority level, and roll them out in stages.

@@ -88,5 +88,5 @@ stops:
             - kubectl -n kube-system set resources deployment coredns --limits=cpu=1,memory=170Mi
             - kubectl -n kube-system rollout status deployment coredns
           works: true
-          text: CoreDNS now answers the queries as fast as they come, so none pile up. The whole cluster depends on it, which makes it a poor place to save.
+          text: CoreDNS now answers the queries as fast as they come, so none pile up. The whole cluster depends on it, which makes it a poor place to cut costs.
     say: One app's look-ups can take DNS away from the whole cluster. Send fewer queries, and size CoreDNS for the peak, not for the average.

@@ -80,7 +80,7 @@ stops:
           when: { objects: Event, where: { reason: FailedScheduling, involvedObject.name: { contains: trial } } }
         - text: The shop has no priority, which counts as 0, so the scheduler evicts one of its pods.
           when: { objects: Event, where: { reason: Preempted, involvedObject.name: { contains: shop } } }
-        - text: The replacements find no room, and may evict nobody.
+        - text: The replacements find no room, and are not allowed to evict any pod.
           when: { pods: app=shop, are: unplaced, count: 2.. }
         - text: The last pod of the shop is evicted.
           when: { endpoints: shop, count: 0 }
@@ -102,7 +102,7 @@ stops:
         - label: Ask for six replicas of the shop
           do: [kubectl scale deployment shop --replicas=6]
           works: false
-          text: More pods of the lowest priority are only more pods that wait for room.
+          text: More pods of the lowest priority only add to the pods that wait for room.
           shows: { pods: app=shop, are: unplaced, count: 6 }
         - label: Stop `medium` from evicting other pods
           do:

@@ -2,7 +2,7 @@ lesson: 2
 revision: 3
 title: Connections ignore the new pods
 tagline: After Jamf, 2023
-description: Two pods drown while two others have nothing to do, behind the same Service.
+description: Two pods are overloaded while two others have nothing to do, behind the same Service.
 minutes: 4
 parts: [kube-proxy]
 cluster: { version: '1.36', workers: 2 }
@@ -90,4 +90,4 @@ stops:
           works: true
           text: Each request is now balanced by itself. The price is a handshake every time, and many more entries in the nodes' connection tables.
           shows: { queued: app=shop, count: ..30 }
-    say: A Service balances connections, not requests. Give long-lived connections an end, or use a proxy that balances each request.
+    say: A Service balances connections, not requests. Limit the age of long-lived connections, or use a proxy that balances each request.

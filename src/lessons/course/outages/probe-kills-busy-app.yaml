@@ -2,7 +2,7 @@ lesson: 2
 revision: 2
 title: A liveness probe kills a busy app
 tagline: After Daniel Martins, 2017
-description: A short rush makes the shop slow. Its liveness probe takes slow for dead.
+description: A short rush makes the shop slow. Its liveness probe mistakes a slow pod for a dead one.
 minutes: 4
 parts: [kubelet]
 cluster: { version: '1.36', workers: 3 }
@@ -48,7 +48,7 @@ stops:
       - wait: { requests: answered, count: 150.. }
     view: idea/load
     edit: shop.yaml
-    intro: The shop's three pods can answer 37 requests a second, and get 15. A liveness probe restarts any pod that three times in a row takes over a second to answer. Now a newsletter brings 35 more requests a second, for 15 seconds.
+    intro: The shop's three pods can answer 37 requests a second, and get 15. A liveness probe restarts any pod that takes over a second to answer three times in a row. Now a newsletter brings 35 more requests a second, for 15 seconds.
     button: Send the newsletter
     do:
       - users: { name: rush, to: Service/default/shop, perSecond: 35, times: 525, patienceMs: 15000 }
@@ -69,7 +69,7 @@ stops:
           when: { objects: Event, where: { reason: Killing, message: { contains: liveness } } }
         - text: The others are just as busy, and are killed too.
           when: { restarts: app=shop, count: 2.. }
-        - text: The restarts have cost at least 150 customers their answer.
+        - text: Because of the restarts, at least 150 customers got no answer.
           when: { requests: unanswered, count: 150.. }
       also: { restarts: app=shop, count: 0 }
       unmet: The kubelet has still killed a pod that was only busy.
@@ -96,5 +96,5 @@ stops:
         - label: Run six pods instead of three
           do: [kubectl scale deployment shop --replicas=6, kubectl rollout status deployment shop]
           works: true
-          text: Six pods can take this rush without a long queue. The trap is still set for a larger one.
+          text: Six pods can take this rush without a long queue. A larger rush would still get them killed.
     say: A restart does not cure overload. A liveness probe should fail only when the process is stuck, and never because it is busy.

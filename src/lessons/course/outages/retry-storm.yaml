@@ -88,4 +88,4 @@ stops:
             - users: { to: Service/default/shop, perSecond: 14, patienceMs: 2000 }
           works: true
           text: Some requests fail during the rush. The load stays at 14 a second, so the shop works off its queues and recovers by itself.
-    say: Retries multiply the load just when there is too much of it. Limit them, and let servers reject early what they cannot answer in time.
+    say: Retries multiply the load just when there is too much of it. Limit them, and let servers immediately reject requests that they cannot answer in time.

@@ -92,13 +92,13 @@ stops:
           do:
             - kubectl patch hpa shop -p '{"spec":{"behavior":{"scaleUp":{"policies":[{"type":"Pods","value":8,"periodSeconds":15}]}}}}'
           works: false
-          text: A policy only caps a step. The autoscaler cannot see the requests that are turned away, so it never asks for a large one.
+          text: A scaling policy only limits the size of a step. The autoscaler cannot see the requests that are turned away, so it never asks for a large one.
         - label: Raise the minimum before the rush
           do:
             - kubectl patch hpa shop -p '{"spec":{"minReplicas":6}}'
             - wait: { endpoints: shop, count: 6 }
           works: true
-          text: The pods are there before the customers. For a rush that is in the calendar, scale ahead of it.
+          text: The pods are there before the customers. If you know when a rush is coming, scale up beforehand.
           shows: { requests: unanswered, count: ..20 }
         - label: Remove the CPU limit
           do:
@@ -107,4 +107,4 @@ stops:
           works: true
           text: The pod borrows idle CPU from its node, and the autoscaler sees the real demand. This helps only while the node has CPU to spare.
           shows: [{ requests: unanswered, count: 0 }, { endpoints: shop, count: 5.. }]
-    say: An autoscaler only reacts, and each step takes a measurement and a start. Something else has to carry the load until then.
+    say: An autoscaler only reacts, and each step has to wait for metrics and for new pods to start. Something else has to carry the load until then.

@@ -49,7 +49,7 @@ stops:
     view: idea/load
     choices: { gauge: throttling }
     edit: shop.yaml
-    intro: Each pod of the shop uses 20m of CPU and has a limit of 200m. A new search takes 250 ms of CPU time and is used once a second. That makes about 100m for each pod, so it should fit. Customers wait for one second.
+    intro: Each pod of the shop uses 20m of CPU and has a limit of 200m. A new search takes 250 ms of CPU time and is used once a second. That makes about 100m for each pod, so it should fit. Customers give up after one second.
     button: Turn on the search
     do:
       - users: { name: search, to: Service/default/shop/search, perSecond: 1, patienceMs: 1000 }

@@ -100,7 +100,7 @@ stops:
           do:
             - kubectl patch validatingwebhookconfiguration guard -p '{"webhooks":[{"name":"guard.example.com","failurePolicy":"Ignore"}]}'
           works: false
-          text: "With `failurePolicy: Ignore` the shop comes back, but nobody has checked its pods. That is acceptable only for a webhook whose rules are advice."
+          text: "With `failurePolicy: Ignore` the shop comes back, but nobody has checked its pods. That is acceptable only for a webhook whose rules are advisory."
           shows: { endpoints: shop, count: 3 }
         - label: Exempt the webhook's own namespace
           do:

@@ -2,7 +2,7 @@ lesson: 2
 revision: 3
 title: A silent webhook stops the controllers
 tagline: After Jetstack, 2019
-description: A webhook checks every write, also those of the control plane. When its node dies, nobody is left to notice.
+description: A webhook checks every write, including the control plane's own. When its node dies, nobody is left to notice.
 minutes: 5
 parts: [apiserver, controller-manager]
 cluster: { version: '1.36', workers: 3 }
@@ -109,4 +109,4 @@ stops:
           works: true
           text: Every write is a second late, which is soon enough for a Lease. The price is that nothing is checked while the webhook is away.
           shows: { endpoints: shop, count: 2 }
-    say: A webhook is a part of every write that it matches. Match as little as you can, leave out the control plane's own objects, and keep the timeout short.
+    say: A webhook is in the path of every write that it matches. Match as little as you can, leave out the control plane's own objects, and keep the timeout short.

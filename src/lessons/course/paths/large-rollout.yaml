@@ -6,7 +6,7 @@ minutes: 5
 parts: [controller-manager, scheduler, kubelet]
 learned:
   - Work out how many pods a rollout replaces at a time.
-  - Say how much of an app a bad version takes away.
+  - Say how much of an app a bad version takes down.
 cluster: { version: '1.36', controlPlanes: 0, workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   web.yaml: |
@@ -63,10 +63,10 @@ stops:
     say: '`maxSurge` allows 25 % more pods, and `maxUnavailable` 25 % fewer. So 20 old pods stop and 40 new ones start, in all zones at once. A Deployment does not go zone by zone.'
 
   - name: The other waves
-    intro: Here a new pod counts as available once it has been ready for five seconds. Each one that does lets an old pod go.
+    intro: Here a new pod counts as available once it has been ready for five seconds. For each available new pod, an old one is stopped.
     button: Go on
     until: [{ objects: ReplicaSet, where: { status.replicas: 0 } }, { objects: Deployment/web, where: { status.availableReplicas: 80 } }, { pods: app=web, are: leaving, count: 0 }]
-    say: The limits are shares of the replicas, so a large Deployment needs about as few waves as a small one.
+    say: The limits are percentages of the replicas, so a large Deployment needs about as many waves as a small one.
 
   - name: A bad version
     intro: The next version names an image that does not exist.

@@ -5,7 +5,7 @@ description: A computer that fails cannot announce it. See how long the cluster 
 minutes: 5
 parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
 learned:
-  - Say how long a lost node costs requests, and when its pods are replaced.
+  - Say how long requests fail after a node is lost, and when its pods are replaced.
   - Explain why the cluster waits before it gives up on a node.
 cluster: { version: '1.36' }
 stops:
@@ -75,7 +75,7 @@ stops:
       answers:
         - text: Both are replaced
           misconception: bare-pod-returns
-          reply: No controller counts a hand-made pod, so none misses it.
+          reply: No controller owns a hand-made pod, so nothing replaces it.
           happens: { pods: lonely }
         - text: Only the Deployment’s
           right: true

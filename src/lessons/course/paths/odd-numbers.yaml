@@ -16,7 +16,7 @@ stops:
     button: Write something
     do:
       - kubectl create configmap first
-    say: It works. A write needs more than half of all members, and of four that is three.
+    say: It works. A write needs more than half of all members, which is three out of four.
 
   - name: Two members fail
     intro: Choose the size of the group. Two members lose their power, and then you write.
@@ -50,7 +50,7 @@ stops:
       evidence:
         text: Two of the four outlined members are up, and they have no quorum.
         look: [etcd]
-    say: Four members survive one failure, just as three do. The fourth is only one more that can break. It takes five to survive two.
+    say: Four members survive one failure, just as three do. The fourth is just one more member that can fail. It takes five to survive two.
 
   - name: Two against two
     intro: Now split the network down the middle. Each half has two healthy members.

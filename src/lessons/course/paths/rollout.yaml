@@ -61,7 +61,7 @@ stops:
   - name: Stay a little longer
     prepare:
       - users: stop
-    intro: A preStop hook lets a pod keep serving for a while after it is deleted. Find the pause with which a rollout loses no request.
+    intro: A preStop hook lets a pod keep serving for a while after it is deleted. Find out how long it has to pause so that a rollout loses no request.
     control:
       label: Pause before stopping
       slider: { from: 0, to: 5, unit: s }
@@ -72,7 +72,7 @@ stops:
         - kubectl rollout restart deployment web
       seconds: 20
       figures: [requests]
-    say: The pause has to outlast the slowest node’s rules. Until they have changed, the old pod simply keeps answering.
+    say: The pause has to last until the slowest node has updated its rules. Until then, the old pod simply keeps answering.
 
   - name: Not one lost
     view: idea/shutdown/Deployment/default/web

@@ -94,7 +94,7 @@ stops:
     say: After about 50 seconds without heartbeats the nodes count as not ready. `plain` is down, and `spread` has lost a third. No pod has been replaced yet.
 
   - name: One node at a time
-    intro: A pod is evicted five minutes after its node gets a NoExecute taint. A corner marks each tainted node.
+    intro: A pod is evicted five minutes after its node gets a NoExecute taint. Each tainted node has a mark in its corner.
     question:
       ask: All six nodes of a zone fail together. How do they get their taints?
       answers:
@@ -115,7 +115,7 @@ stops:
     say: The node controller taints one node of a zone every ten seconds. That takes a minute for six nodes, and almost an hour for 333.
 
   - name: Five minutes later
-    intro: Each countdown is the time for which the node’s pods still tolerate the taint. Until then nothing replaces them.
+    intro: Each countdown shows how much longer the node’s pods tolerate the taint. Until then nothing replaces them.
     button: Wait five minutes
     until: { pods: app=plain, are: leaving, count: 4.. }
     say: The pods are evicted in the order of the taints, one node every ten seconds. They stay Terminating, because no kubelet confirms that they have stopped.
