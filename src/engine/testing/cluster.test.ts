@@ -242,7 +242,7 @@ describe('what the page is told', () => {
     cluster.apply(deployment(2));
     cluster.advance(30_000);
     expect([...new Set(told)]).toEqual([
-      'Service web (address) are refused, for it has no ready pod',
+      'Service web (address) are refused, as it has no ready pod',
       'Service web (address) go to its one pod',
       'Service web (address) go to one of its 2 pods',
     ]);
@@ -271,7 +271,7 @@ describe('what the page is told', () => {
     for (const target of hosts) if (target !== leader) cluster.inject({ kind: 'node-power-off', target });
     cluster.advance(30_000);
     expect(told).toEqual([
-      `The scheduler on ${leader} has ended with exit code 1: it led, could not renew its Lease for 10 s, and must not act without it.`,
+      `The scheduler on ${leader} has ended with exit code 1: it could not renew its leader Lease for 10 s, so it had to stop.`,
     ]);
   });
 

@@ -140,8 +140,8 @@ it('a corrected lesson still marks its homework, and a copied file is noticed', 
     COMPLETE_EXAMPLE.replace('Open a shop', 'Opening a shop').replace('count: 3 }', 'count: 3.. }'),
   );
   expect(rowsOf(corrected, files).map(({ work, notes }) => [work?.student, notes])).toEqual([
-    ['Ada', ['Possible copy: it begins with the same keys at the same times as Bob.']],
-    ['Bob', ['Possible copy: it begins with the same keys at the same times as Ada.']],
+    ['Ada', ['Possible copy: it begins with the same keystrokes and timing as Bob.']],
+    ['Bob', ['Possible copy: it begins with the same keystrokes and timing as Ada.']],
   ]);
 });
 

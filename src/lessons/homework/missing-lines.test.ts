@@ -52,7 +52,7 @@ it.each<[Condition, string]>([
   [{ reaches: 'Service/default/web' }, 'Service web does not answer as it should yet.'],
   [
     { ran: 'kubectl drain', strict: true, contains: 'drained' },
-    '“kubectl drain” has not done its work yet. A dry run or a failed command does not count.',
+    '“kubectl drain” has not run successfully yet. A dry run or a failed command does not count.',
   ],
   [{ ran: 'systemctl start kubelet' }, 'A part of the task is not done yet.'],
   [{ any: [{ pods: 'secret' }] }, 'A part of the task is not done yet.'],

@@ -26,7 +26,7 @@ it('names the workloads of a finding that its patch leaves out', () => {
 
 it.each([
   [1, 'has 1 of 2 pods ready'],
-  [2, 'has a further pod that is not ready'],
+  [2, 'has an extra pod that is not ready'],
 ])('with %i ready replicas and a failing pod, a workload %s', (ready, sentence) => {
   const unready = [{ workload: WEB, ready, wanted: 2 }];
   const { survey } = reportOf({ [WEB]: {} }, { unready, failing: [], denied: [], overloaded: [] });

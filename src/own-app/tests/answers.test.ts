@@ -169,7 +169,7 @@ it('gives no tick for requests that fit only until an autoscaler adds pods', asy
     spec: { scaleTargetRef, maxReplicas: 20 },
   });
   const report = await drilled(app('web', requesting('1')) + scaler, { kinds: [] });
-  expect(answerOf(report, 'fit')).toMatch(/^warn: At its autoscalers’ maxima, the app requests 20 CPUs/);
+  expect(answerOf(report, 'fit')).toMatch(/^warn: Scaled to maxReplicas, the app requests 20 CPUs/);
   const cause = { workload: 'Deployment/default/web', why: 'all-pods-hit', replicas: 1 } as const;
   expect(reasonsOf(report.survey, [cause], 'drain', report.say).join()).toContain('its autoscaler’s minimum');
 });

@@ -12,7 +12,7 @@ it('follows a Service to one pod of a StatefulSet, and counts no requests where 
   const report = await drilled(text, { kinds: ['rollout'], skipsRemedies: true }, { workers: 1 });
   expect(report.survey.unreached).toEqual(['Deployment/default/idle']);
   expect(answerOf(report, 'rollout')).toContain('selects a single pod of `back`');
-  expect(wordsOf(report, report.rows[1]).cost).toContain('requests do not reach those that are hit');
+  expect(wordsOf(report, report.rows[1]).cost).toContain('requests do not reach the affected ones');
 
   expect(findingsOf(report, report.say)[0]).toMatchObject({
     weakness: 'singlePod',

@@ -159,7 +159,7 @@ describe('the field that decides', () => {
     const report = await drilled(text, { kinds: ['drain'], entrances: [] }, { workers: 1 });
     expect(report.remedies.flatMap(({ changes }) => changes.map(({ kind }) => kind))).not.toContain('loosen');
     expect(findingOf(report, 'majority')).toContain('do not let a budget allow an eviction');
-    for (const advice of ['`shards`: This budget may guard', '`db`: A looser', '`twice`: Narrow', '`spent`: Keep'])
+    for (const advice of ['`shards`: This budget may protect', '`db`: A looser', '`twice`: Narrow', '`spent`: Keep'])
       expect(findingOf(report, 'budget')).toContain(advice);
     expect(answerOf(report, 'drain')).toContain(
       '`slow` is still shutting down, as `terminationGracePeriodSeconds: 900`',
@@ -179,7 +179,7 @@ describe('the field that decides', () => {
       'StatefulSet/default/manual',
     ]);
     expect(report.survey.standings['Deployment/default/bridge']?.singletonSigns).toEqual(['hostPort: 8080']);
-    expect(answerOf(report, 'fit')).toMatch(/^warn: .*but not without one of them.*lack a CPU or memory request/);
+    expect(answerOf(report, 'fit')).toMatch(/^warn: .*but not if one of them is lost.*lack a CPU or memory request/);
   });
 });
 

@@ -137,7 +137,7 @@ describe('a drill of policies and permissions', () => {
     expect(answerOf(report, 'permissions')).toMatch(
       /may bind roles and .*may create pods, exec into pods and delete pods in/,
     );
-    expect(answerOf(report, 'network')).toMatch(/^warn: By the manifests, everything may talk to everything/);
+    expect(answerOf(report, 'network')).toMatch(/^warn: According to the manifests, everything may talk to everything/);
     expect(answerOf(report, 'data')).toMatch(/^unknown: The manifests do not show what `web` stores/);
   });
 });

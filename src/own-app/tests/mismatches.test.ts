@@ -76,7 +76,7 @@ it('asks about missing Services in a file and a Secret, without showing the Secr
 it.each([
   ['store:6380', '', 'answers only on port 6379'],
   ['cache:6379', '', 'has no Service cache'],
-  ['store:6379', policy({ podSelector: { matchLabels: { app: 'store' } } }), 'deny blocks its way to store'],
+  ['store:6379', policy({ podSelector: { matchLabels: { app: 'store' } } }), 'deny blocks its calls to store'],
 ])('asks about the call of a worker to %s, which no request follows', async (calls, more, said) => {
   const text = published('web') + app('job', { role: 'worker', calls }) + redis('store') + more;
   expect(await checked(text)).toMatchObject(open(said));

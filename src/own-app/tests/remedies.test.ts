@@ -67,7 +67,7 @@ describe('the changes that a drill tries', () => {
     const container = { resources: { requests: { cpu: '3', memory: '1Gi' } } };
     const text = app('web', { isEntrance: true, container, calls: 'cart' }) + app('cart', { container });
     const report = await drilled(text, { kinds: ['drain'], perSecond: 1 });
-    expect(answerOf(report, 'fit')).toMatch(/^warn: .*but not without one of them/);
+    expect(answerOf(report, 'fit')).toMatch(/^warn: .*but not if one of them is lost/);
     expect(answerOf(report, 'fit')).not.toMatch(/would do|take /);
     expect(report.remedies.map(({ helps }) => helps)).toEqual([false]);
     expect(detailsOf(report)).not.toContain('```');

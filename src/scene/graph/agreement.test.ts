@@ -133,5 +133,5 @@ it('names what an import has left out, in the picture and in Mermaid', () => {
     1440,
   );
   expect(diagram.mermaid).toContain('left out: a, b, c, d, e and 2 more.');
-  expect(JSON.stringify(diagram.boxes.find(({ id }) => id === 'legend'))).toContain('the import left out');
+  expect(JSON.stringify(diagram.boxes.find(({ id }) => id === 'legend'))).toContain('Left out of the import');
 });

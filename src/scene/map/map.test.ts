@@ -83,7 +83,7 @@ describe('scheduling', () => {
     expect(text('node/kind-worker')).toContain('node is cordoned');
     for (const node of WORKERS.slice(1))
       expect(text(`node/${node}`)).toContain(
-        state.podsOnNode(node).includes(pod) ? 'drawn by lot among equals' : 'the same score',
+        state.podsOnNode(node).includes(pod) ? 'won a tie at random' : 'the same score',
       );
   });
 

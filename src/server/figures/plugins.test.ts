@@ -24,7 +24,7 @@ const SHOP = 'manifest: ./shop.yaml\n';
 it.each([
   [`${SHOP}shwo: [pods]`, ':11: There is no field "shwo". Did you mean "show"?'],
   [`${SHOP}show: [pods, gadgets]`, ':11: There is no part "gadgets"'],
-  [`${SHOP}show: [service/shpo]`, ':11: "service/shpo" never exists while the figure runs. Of this kind there are:'],
+  [`${SHOP}show: [service/shpo]`, ':11: "service/shpo" never exists while the figure runs. Objects of this kind:'],
   [`${SHOP}traffic: fast`, ':11: The cluster refuses this: there is no Service "fast". The Services are: shop.'],
   [`${SHOP}captions:\n  start: One.\n  pod happy: Two.`, ':13: "pod happy" is not a condition'],
   [`${SHOP}run: kubectl get pods\ncaptions:\n  pod restarted: No.\nusers: none`, ':13: This caption is never shown'],

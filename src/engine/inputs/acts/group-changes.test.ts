@@ -64,15 +64,15 @@ describe('etcdctl', () => {
     change(cluster, { do: 'remove', member: 'kind-etcd' });
     cluster.advance(1_000);
     const ask = (what: string): string =>
-      `You ask etcd on kind-control-plane to ${what}. A majority has to write that down first.`;
+      `You ask etcd on kind-control-plane to ${what}. A majority has to commit the change first.`;
     expect(texts.filter((text) => text.includes('kind-etcd ') || text.startsWith('You ask'))).toEqual([
       ask('add kind-etcd to its group, as a learner'),
       'kind-etcd is a member of etcd now, as a learner: it gets the log and has no vote.',
       ask('give kind-etcd a vote'),
       'kind-etcd has a vote in etcd now.',
       ask('remove kind-etcd from its group'),
-      'etcd on kind-etcd has ended with exit code 1: it is no member of the group, or has lost the data that a member must have.',
-      'kind-etcd is no member of etcd any more: majorities are counted without it.',
+      'etcd on kind-etcd has ended with exit code 1: it is not a member of the etcd cluster, or has lost its data.',
+      'kind-etcd is no longer a member of etcd, so the quorum is calculated without it.',
     ]);
   });
 

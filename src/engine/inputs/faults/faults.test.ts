@@ -249,7 +249,7 @@ describe('faults', () => {
     cluster.inject({ kind: 'message-drop', target: ['kind-worker'], to: ['kind-control-plane'], rate: 0.2 });
     expect(cluster.faults.map(({ sentence }) => sentence)).toEqual([
       'Messages between kind-worker and everything else take 400 ms to 500 ms longer each way.',
-      '20 % of what travels between kind-worker and kind-control-plane is lost.',
+      '20 % of the packets between kind-worker and kind-control-plane are lost.',
     ]);
     cluster.apply(pod);
     const runs = (): boolean => (cluster.get('Pod', 'default', 'p') as Pod).status?.phase === 'Running';
@@ -400,7 +400,7 @@ describe('faults', () => {
       [second, second],
       [third, third],
       [`Called off: ${sentence}`, third],
-      ['etcdctl member add kind-etcd --learner', 'You have etcdctl add a member.'],
+      ['etcdctl member add kind-etcd --learner', 'You add a member with etcdctl.'],
       [sentence, sentence, first],
       ['Not done: kind-worker has no power: nothing to reboot', second],
     ]);
@@ -451,7 +451,7 @@ describe('every kind of fault', () => {
     'component-slow': 'The API server on kind-control-plane is as quick as before.',
     partition: 'kind-worker and everything else reach each other again.',
     'link-latency': 'Messages between kind-worker and the API server on kind-control-plane are as quick as before.',
-    'message-drop': 'What travels between the kubelet on kind-worker and kind-control-plane is not lost any more.',
+    'message-drop': 'Packets between the kubelet on kind-worker and kind-control-plane are no longer lost.',
     'etcd-slow-disk': 'The disk of etcd on kind-control-plane is as quick as before.',
     'image-pull-error': 'The image registry answers again.',
     'probe-fail': 'Probes of default/p work normally again.',

@@ -62,7 +62,7 @@ export const STATES: States = {
       .example('operator')
       .act(changed(RIVAL))
       .wait(15_000)
-      .until(/rival.*never come to rest/),
+      .until(/rival.*never settle/),
   'a finalizer holds the parent of an operator': (reader) =>
     reader
       .example('operator')
