@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
 import type { PartsOwner } from '../src/worker/part-scripts.ts';
-import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
 import { partScripts } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';
 
@@ -85,12 +85,14 @@ export const classicParts = (environment: string, owner: PartsOwner): Plugin => 
 export function withoutCors(): Plugin {
   let player: string[] = [];
   let frameStyles: string[] = [];
+  let playersEngine = '';
   return {
     name: 'without-cors',
     apply: 'build',
     writeBundle(_, bundle) {
       const files = Object.keys(bundle);
       if (this.environment.name === 'player') player = files.filter((file) => /\/(embed-player|style)-/.test(file));
+      if (this.environment.name === 'player') playersEngine = engineIn(bundle);
       if (this.environment.name === 'embed') frameStyles = files.filter((file) => file.endsWith('.css'));
     },
     transform: {
@@ -101,12 +103,21 @@ export function withoutCors(): Plugin {
       order: 'post',
       handler(html, { path, bundle = {} }) {
         const plain = html.replaceAll(' crossorigin', '');
-        if (path !== '/embed.html') return withBoot(plain, path === '/index.html' ? laterFiles(bundle, plain) : '');
-        const attrs = { name: 'orrery-player', content: player.join(' ') };
+        if (path !== '/embed.html') {
+          const later = path === '/index.html' ? laterFiles(bundle, plain) : '';
+          return withBoot(plain, ` data-engine="${engineIn(bundle)}"${later}`);
+        }
+        const attrs = { name: 'orrery-player', content: player.join(' '), 'data-engine': playersEngine };
         return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
       },
     },
   };
+}
+
+function engineIn(bundle: Rolldown.OutputBundle): string {
+  const file = Object.keys(bundle).find((name) => name.startsWith('assets/engine.worker-'));
+  if (file === undefined) throw new Error('The build has no script of the engine.');
+  return file;
 }
 
 /** Tells src/boot.ts what the full page's diagram needs, and what a first visit needs instead of the full page. */
@@ -115,6 +126,7 @@ function laterFiles(bundle: Rolldown.OutputBundle, html: string): string {
   const lists = {
     later: pictureFiles(bundle),
     recording: recording(RECORDED_SCRIPT),
+    'shop-recording': recording(RECORDED_SHOP_SCRIPT),
     visit: visitFiles(bundle).filter((file) => file.endsWith('.js') || !html.includes(file)),
     'visit-recording': recording(RECORDED_VISIT_SCRIPT),
   };

@@ -1,16 +1,14 @@
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
+import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
 import { bundled } from './bundled.ts';
 
-const RECORDERS = {
-  [RECORDED_SCRIPT]: '../src/worker/recorded/record.ts',
-  [RECORDED_VISIT_SCRIPT]: '../src/server/headless/record-visit.ts',
-};
+const recorderAt = (path: string): Promise<{ record(hasShop?: boolean): unknown }> =>
+  bundled(resolve(import.meta.dirname, path));
 
 /**
- * Runs the default cluster and the opening of the first visit while the page is built, and makes a script of what the engine
- * says in each. src/boot.ts loads one of them, and the page shows it while the engine is still on its way.
+ * Runs the default cluster, the shop and the opening of the first visit while the page is built, and makes a script of
+ * what the engine says in each. src/boot.ts loads one of them, and the page shows it while the engine is on its way.
  */
 export function recordedStart(): Plugin {
   return {
@@ -18,9 +16,15 @@ export function recordedStart(): Plugin {
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     async buildStart() {
-      for (const [name, path] of Object.entries(RECORDERS)) {
-        const { record } = await bundled<{ record(): unknown }>(resolve(import.meta.dirname, path));
-        const source = `self["${name}"] = JSON.parse(${JSON.stringify(JSON.stringify(record()))});`;
+      const start = await recorderAt('../src/worker/recorded/record.ts');
+      const visit = await recorderAt('../src/server/headless/record-visit.ts');
+      const recordings = {
+        [RECORDED_SCRIPT]: start.record(),
+        [RECORDED_SHOP_SCRIPT]: start.record(true),
+        [RECORDED_VISIT_SCRIPT]: visit.record(),
+      };
+      for (const [name, recording] of Object.entries(recordings)) {
+        const source = `self["${name}"] = JSON.parse(${JSON.stringify(JSON.stringify(recording))});`;
         this.emitFile({ type: 'asset', name: `${name}.js`, source });
       }
     },

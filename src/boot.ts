@@ -1,4 +1,7 @@
 /** Starts a page's own script once the reader's language is there: modules take their words when they load. */
+import { isServerNear, startEngineEarly } from './client/early-engine.ts';
+import { workToResume } from './ui/features/runs/kept.ts';
+import { asksForShop, expectedOfFullPage, expectedOfLessonPage } from './ui/kit/expected-start.ts';
 import { isFirstVisit, keepTourInHistory } from './ui/kit/first-visit.ts';
 import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
 import { warmUpFonts } from './ui/kit/warm-up-fonts.ts';
@@ -12,7 +15,12 @@ const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lesson
 const ofVisit = dataset.visit !== undefined && isFirstVisit() ? dataset.visit.split(' ') : undefined;
 // The page's own links work before its scripts have arrived.
 if (ofVisit) keepTourInHistory(history.state?.tour);
-const recording = ofVisit ? dataset.visitRecording : dataset.recording;
+const isFullPage = dataset.recording !== undefined && !ofVisit;
+const hasShop = isFullPage && asksForShop() && workToResume() === undefined;
+const recording = ofVisit ? dataset.visitRecording : dataset[hasShop ? 'shopRecording' : 'recording'];
+
+const expected = isFullPage ? expectedOfFullPage(hasShop) : expectedOfLessonPage();
+if (expected && dataset.engine && isServerNear()) startEngineEarly(new URL(dataset.engine, src).href, expected);
 
 const modules = ofVisit?.filter((file) => file.endsWith('.js')) ?? dataset.main?.split(' ') ?? [];
 /** The diagram's modules. The page is rendered while they arrive, and says so itself if they do not. */

@@ -1,11 +1,11 @@
 import { translated } from './lessons/format/overlay.ts';
-import { NEWCOMER } from './ui/features/free-play/newcomer.ts';
 import { FREE_PLAY } from './ui/features/runs/kept.ts';
+import { isStopInAddress, NEWCOMER } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { store, stored } from './ui/kit/stored.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
-import { Learn } from './ui/pages/learn/Learn.tsx';
+import { Learn, loadPlaying } from './ui/pages/learn/Learn.tsx';
 import { keepProgress } from './ui/pages/learn/progress/progress.ts';
 import { keepStateOnTakeOver } from './ui/pages/learn/take-over.ts';
 import { preferences, readPreferences, showTheme } from './ui/session/preferences.ts';
@@ -37,4 +37,7 @@ keepProgress();
 addEventListener('pageshow', keepProgress);
 
 keepStateOnTakeOver(root);
-renderPage(root, <Learn data={data} />);
+// If the player does not arrive, the page asks for it again and says so.
+const player = data.lesson && isStopInAddress() ? loadPlaying().catch(() => {}) : undefined;
+if (player) void player.then(() => renderPage(root, <Learn data={data} />));
+else renderPage(root, <Learn data={data} />);

@@ -1,16 +1,16 @@
 import { createWorkerSource } from './client/client.ts';
 import { FIRST_VIEW, isMap } from './model/view-addresses.ts';
 import { loadPictureActions } from './ui/features/diagram/perform.ts';
-import { NEWCOMER } from './ui/features/free-play/newcomer.ts';
+import { skipSetUp } from './ui/features/free-play/skip-set-up.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
+import { askedOfFullPage } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { takeFontsAfter } from './ui/kit/fonts.ts';
 import { offerOf } from './ui/kit/offer.ts';
 import { keepForOffline } from './ui/kit/offline.ts';
 import { startOptions } from './ui/kit/start.ts';
-import { stored } from './ui/kit/stored.ts';
 import { followLessonOfAddress } from './ui/lessons/guide/support.ts';
 import { resumeClass } from './ui/lessons/teach/room.ts';
 import { App } from './ui/pages/full/App.tsx';
@@ -35,8 +35,7 @@ if (import.meta.env.DEV && (await import('./ui/kit/first-visit.ts')).isFirstVisi
   await new Promise(() => {});
 }
 
-const isNewcomer = stored('localStorage', NEWCOMER);
-const start = startOptions(location.search || (isNewcomer && !location.hash ? 'shop' : ''));
+const start = startOptions(askedOfFullPage());
 keepPreferences(() => localStorage);
 // The development server can show a made-up cluster: index.html#fixture.
 const isFixture = import.meta.env.DEV && location.hash.startsWith('#fixture');
@@ -53,13 +52,13 @@ const session = createSession(
 session.view.setState({ address: start.view, map: isMap(start.view) ? start.view : FIRST_VIEW });
 setChoice(session, 'layers', start.layers);
 if (!isFixture) {
-  session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods });
+  const before = workToResume();
+  const hasShop = start.hasShop && before === undefined;
+  session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods, hasShop });
+  if (hasShop) skipSetUp(session);
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
-  const before = workToResume();
   if (before === undefined) void loadRunOfAddress(session);
-  if (before === undefined && start.hasShop)
-    void import('./ui/features/free-play/shop.ts').then(({ openShop }) => openShop(session, start));
   if (before === undefined && new URLSearchParams(location.search).has('operator'))
     void loadPictureActions().then(({ openTemplate }) => openTemplate(session));
   void keepForReload(session, before);

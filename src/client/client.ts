@@ -2,6 +2,7 @@ import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import type { ClusterSource, SourceEvent } from '../model/channel/source.ts';
 import type { RecordedVisit } from '../model/runs/first-visit.ts';
 import { loadRecording, RECORDED_VISIT_SCRIPT } from '../worker/recorded/recording.ts';
+import { expectedByEarlyEngine } from './early-engine.ts';
 import { type EngineConnection, openLine } from './engine-connection.ts';
 import { holdingInputs } from './held-inputs.ts';
 import { StandIn } from './stand-in.ts';
@@ -14,7 +15,7 @@ export const loadVisitRecording = (): Promise<RecordedVisit | undefined> => load
 export interface WorkerSourceOptions {
   /** Run the engine in this thread, without a worker. */
   readonly inPage?: boolean;
-  /** Until this resolves the connection is left to other scripts: commands wait, and nothing is reported. */
+  /** Until this resolves the connection is left to other scripts: commands wait, unless an engine has started early. */
   readonly startsAfter?: Promise<unknown>;
   /** What the engine reports waits for this. */
   readonly after?: Promise<unknown>;
@@ -43,7 +44,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
   let line: EngineConnection | undefined;
   let nextId = 1;
   let isConnected = false;
-  let held: ToWorker[] | undefined = startsAfter && [];
+  let held: ToWorker[] | undefined = startsAfter && expectedByEarlyEngine() === undefined ? [] : undefined;
 
   const emit = (event: SourceEvent): void => {
     for (const listener of listeners) listener(event);

@@ -2,6 +2,7 @@ import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import engineUrl from '../worker/engine.worker.ts?worker&url';
 import { joinPieces, type Piece } from '../worker/frames/frame-pieces.ts';
 import type { EngineScope } from '../worker/open.ts';
+import { takeEarlyEngine } from './early-engine.ts';
 import { workerAddresses } from './worker-addresses.ts';
 
 /** What carries messages to an engine. */
@@ -72,7 +73,7 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
 
 function inWorker(addressOf: () => string): Way {
   return (hear, fail) => {
-    const worker = new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
+    const worker = takeEarlyEngine() ?? new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
     const join = joinPieces(hear);
     worker.onmessage = (event: MessageEvent<Piece>) => join(event.data);
     // What goes wrong once it speaks, it says itself.

@@ -1,5 +1,5 @@
 import type { FrameMessage, FromWorker, ToWorker } from '../model/channel/messages.ts';
-import { isRecorded, loadRecording, RECORDED_SCRIPT } from '../worker/recorded/recording.ts';
+import { loadRecording, recordingOf } from '../worker/recorded/recording.ts';
 
 /** Stands between a page and its engine, and shows the build's recording of the first frame until the engine has spoken. */
 export class StandIn {
@@ -33,11 +33,13 @@ export class StandIn {
     this.#toPage(message);
   }
 
-  async #showFirstFrame({ options, playing, speed, pods }: Extract<ToWorker, { type: 'create' }>): Promise<boolean> {
+  async #showFirstFrame(order: Extract<ToWorker, { type: 'create' }>): Promise<boolean> {
+    const { playing, speed, pods } = order;
+    const script = recordingOf(order);
     const turn = ++this.#clustersRequested;
-    if (this.#hasEngineSpoken || pods || !isRecorded(options)) return false;
+    if (this.#hasEngineSpoken || pods || script === undefined) return false;
     await this.#showsAfter;
-    const first = await loadRecording<FrameMessage>(RECORDED_SCRIPT);
+    const first = await loadRecording<FrameMessage>(script);
     if (first === undefined || this.#hasEngineSpoken || this.#clustersRequested !== turn) return false;
     this.#toPage({ ...first, epoch: 0, playback: { playing, speed, rate: 0 }, place: { ...first.place, run: 0 } });
     return true;

@@ -1,5 +1,5 @@
 /** The addresses from which a page may be able to start a script as a worker, the best first. */
-export function workerAddresses(script: string): (() => string)[] {
+export function workerAddresses(script: string): [best: () => string, ...others: (() => string)[]] {
   // A Blob belongs to the page, and may import a script from anywhere.
   const throughBlob = (): string => {
     const text = `importScripts(self.engineUrl = ${JSON.stringify(script)})`;

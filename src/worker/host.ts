@@ -128,6 +128,10 @@ export class Host {
       case 'create':
         opening.create(message);
         break;
+      case 'expect':
+        this.parts.fetchAhead(message.parts);
+        opening.expect(message);
+        break;
       case 'cancel':
         this.cancel();
         break;

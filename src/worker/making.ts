@@ -2,6 +2,7 @@ import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engi
 import type { ContainerdState } from '../engine/components/runtime/state.ts';
 import type { SavedChoices } from '../model/protocol/choices.ts';
 import type { Progress } from '../model/protocol/playback.ts';
+import { SHOP_SETUP } from '../model/runs/shop.ts';
 import { isLarge, workersOf } from '../model/runs/sizes.ts';
 import type { History } from '../runs/history/history.ts';
 import type { LongTask } from './playback/long-tasks.ts';
@@ -23,6 +24,17 @@ export interface ClusterOrder {
   readonly choices?: SavedChoices | undefined;
   /** How many pods of the example apps are ready when the cluster is shown. */
   readonly pods?: number | undefined;
+  readonly hasShop?: boolean | undefined;
+}
+
+/** Plays the shop's set-up from that time on. After a missing part has stopped it, a further call continues. */
+export function openShop(history: History, since: number): void {
+  let until = since;
+  for (const [act, thenMs] of SHOP_SETUP) {
+    if (!history.script.inputs.some(({ input }) => input === act)) history.input(act, () => {});
+    until += thenMs;
+    if (until > history.cluster.now) history.advanceTo(until);
+  }
 }
 
 /** Makes a cluster a little at a time, so that the worker can report progress and hear that it is cancelled. */
@@ -34,6 +46,7 @@ export class Making implements LongTask {
   private history: History | undefined;
   private running = { pods: 0, since: 0 };
   private systemPods = 0;
+  private podsReadyAt: number | undefined;
   private readonly countEveryMs: number;
 
   /** Throws an `OptionsError` for options that make no sense. */
@@ -65,9 +78,11 @@ export class Making implements LongTask {
     }
     const { history } = this;
     const { cluster } = history;
-    while (pods > 0 && !this.isDone(cluster, pods))
+    while (pods > 0 && this.podsReadyAt === undefined && !this.isDone(cluster, pods))
       if (!history.advanceTo((Math.floor(cluster.now / this.countEveryMs) + 1) * this.countEveryMs, stop))
         return { of: 'pods', all: pods, done: Math.min(1, this.running.pods / pods), isLarge: history.isLarge };
+    this.podsReadyAt ??= cluster.now;
+    if (this.order.hasShop) openShop(history, this.podsReadyAt);
     return () => this.done(history);
   }
 

@@ -1,14 +1,15 @@
 import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { FromWorker } from '../model/channel/messages.ts';
-import type { Speed, Start } from '../model/protocol/playback.ts';
+import type { Expected, Speed, Start } from '../model/protocol/playback.ts';
 import type { Run, RunRecord } from '../model/runs/run.ts';
+import { isSameStart } from '../model/runs/same-start.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
 import { type Earlier, History } from '../runs/history/history.ts';
 import { Loading } from '../runs/saving/loading.ts';
 import { resume } from '../runs/saving/resume-point.ts';
 import { type Recorder, recordOf } from './frames/recorder.ts';
-import { type ClusterOrder, Making } from './making.ts';
+import { type ClusterOrder, Making, openShop } from './making.ts';
 import { type LongTasks, PROGRESS_MS } from './playback/long-tasks.ts';
 import type { Clock } from './playback/real-time.ts';
 import type { Stop } from './playback/ticks.ts';
@@ -25,6 +26,12 @@ interface Opener {
   begin(history: History, start: Start, record?: RunRecord): void;
 }
 
+/** A new run, with what has happened in it that nobody has watched. */
+interface Made {
+  readonly history: History;
+  readonly record?: RunRecord;
+}
+
 /** Makes a new cluster or loads a saved run. Until that has succeeded, the run that was shown before stays. */
 export class Opening {
   private readonly host: Opener;
@@ -33,6 +40,7 @@ export class Opening {
   /** The saved run that was asked for, and its replay once its cluster is made. */
   private run: Run | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
+  private expected: (ClusterOrder & Made) | undefined;
   private reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(host: Opener) {
@@ -46,17 +54,23 @@ export class Opening {
   /** Throws for options that make no sense. */
   create(order: ClusterOrder & Start): void {
     this.cancelLoading();
-    this.make(order, (history) => this.host.begin(history, order));
+    this.make(order, ({ history, record }) => this.host.begin(history, order, record));
+  }
+
+  /** Makes the cluster that the page will probably ask for first. */
+  expect({ options, hasShop }: Expected): void {
+    if (options === undefined || isLarge(options)) return;
+    this.expected = { options, hasShop, ...this.madeAtOnce({ options, hasShop }) };
   }
 
   load(run: Run, resumePoint?: string): void {
-    const replayIn = (history: History): void => {
+    const replayIn = ({ history }: Made): void => {
       this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
     };
     try {
       const resumed = resumePoint === undefined ? undefined : resume(run, resumePoint);
       if (resumed === undefined) this.make({ options: run.options, choices: run.choices }, replayIn);
-      else this.host.longTasks.end(() => replayIn(this.historyOf(resumed.cluster, resumed.earlier)));
+      else this.host.longTasks.end(() => replayIn({ history: this.historyOf(resumed.cluster, resumed.earlier) }));
       this.run = run;
     } catch (error) {
       stopIfPartMissed();
@@ -111,14 +125,28 @@ export class Opening {
   }
 
   /** A small cluster is made at once, and a large one between ticks. */
-  private make(order: ClusterOrder, done: (history: History) => void): void {
+  private make(order: ClusterOrder, done: (made: Made) => void): void {
     const { options, choices, pods } = order;
-    const { longTasks } = this.host;
+    const { expected, host } = this;
     this.loading = undefined;
+    this.expected = undefined;
     const refusal = tooManyWorkers(options);
     if (refusal !== undefined) throw new RangeError(refusal);
-    if (isLarge(options) || pods) longTasks.start(new Making(order, (cluster) => this.historyOf(cluster), done));
-    else longTasks.end(() => done(this.historyOf(createCluster(options, choices))));
+    if (isLarge(options) || pods) {
+      const historyOf = (cluster: SimulatedCluster): History => this.historyOf(cluster);
+      host.longTasks.start(new Making(order, historyOf, (history) => done({ history })));
+    } else {
+      const isExpected = expected !== undefined && choices === undefined && isSameStart(expected, order);
+      host.longTasks.end(() => done(isExpected ? expected : this.madeAtOnce(order)));
+    }
+  }
+
+  private madeAtOnce({ options, choices, hasShop }: ClusterOrder): Made {
+    const history = this.historyOf(createCluster(options, choices));
+    if (!hasShop) return { history };
+    const recorder = recordOf(history.cluster);
+    openShop(history, history.cluster.now);
+    return { history, record: recorder.take() };
   }
 
   private endLoading({ name }: Run, outcome: Omit<Extract<FromWorker, { type: 'loaded' }>, 'type' | 'name'>): void {

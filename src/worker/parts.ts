@@ -33,6 +33,7 @@ export class PartLoader {
   private readonly waiting: ToWorker[] = [];
   /** Messages that need a script which has not arrived. */
   private readonly stuck: ToWorker[] = [];
+  private readonly downloads = new Map<PartName, Promise<boolean>>();
   private isLoading = false;
   /** A tick needs such a script. */
   private isStalled = false;
@@ -71,14 +72,32 @@ export class PartLoader {
 
   private async load(name: PartName): Promise<void> {
     this.isLoading = true;
-    try {
-      addPart(name, (await this.host.download(name)).default);
-    } catch {
+    if (!(await this.fetch(name))) {
       this.failed.add(name);
       this.host.onMissing();
     }
     this.isLoading = false;
     this.resume(this.waiting);
+  }
+
+  /** Nothing waits for these parts. One that does not arrive is asked for again when it is needed. */
+  fetchAhead(names: readonly PartName[]): void {
+    for (const name of names) void this.fetch(name);
+  }
+
+  /** Resolves to whether the part has arrived. */
+  private fetch(name: PartName): Promise<boolean> {
+    const download = async (): Promise<boolean> => {
+      try {
+        addPart(name, (await this.host.download(name)).default);
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    const arrival = this.downloads.get(name) ?? download().finally(() => this.downloads.delete(name));
+    this.downloads.set(name, arrival);
+    return arrival;
   }
 
   private resume(messages: ToWorker[]): void {

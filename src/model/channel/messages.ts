@@ -7,7 +7,7 @@ import type { BridgeRequest } from '../protocol/bridge.ts';
 import type { CompareWith } from '../protocol/comparison.ts';
 import type { DetourOrder } from '../protocol/detour.ts';
 import type { LeaderPosition } from '../protocol/lead.ts';
-import type { Speed, Start } from '../protocol/playback.ts';
+import type { Expected, Speed, Start } from '../protocol/playback.ts';
 import type { Telling } from '../protocol/story.ts';
 import type { LedRun, Run } from '../runs/run.ts';
 import type { ClusterOptions } from '../state/options.ts';
@@ -16,6 +16,8 @@ import type { EngineEvent } from './source.ts';
 
 export type ToWorker =
   | ({ readonly type: 'create'; readonly options: ClusterOptions } & Start)
+  /** It has no answer, and changes nothing but how soon the first cluster is there. */
+  | ({ readonly type: 'expect' } & Expected)
   /** Give up the cluster that is being made, or the run that is being loaded. */
   | { readonly type: 'cancel' }
   /** The nodes of a large cluster whose agents are reported in frames. */

@@ -1,3 +1,4 @@
+import type { ClusterOptions } from '../state/options.ts';
 import type { Told } from './story.ts';
 
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
@@ -9,6 +10,16 @@ export interface Start {
   readonly speed: Speed;
   /** It is shown once so many pods of some example apps are ready. */
   readonly pods?: number | undefined;
+  /** It is shown once the shop serves its customers. */
+  readonly hasShop?: boolean | undefined;
+}
+
+/** What a page is about to ask of the engine, which can be working on it while the page still loads. */
+export interface Expected {
+  readonly options?: ClusterOptions;
+  readonly hasShop?: boolean;
+  /** The parts of the engine that it will need. */
+  readonly parts: readonly ('lessons' | 'terminal' | 'diagnosis' | 'pictures')[];
 }
 
 /** How far a large cluster has come, from 0 to 1: in starting its nodes, in starting its pods, or in going to another time. */

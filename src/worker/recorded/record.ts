@@ -16,11 +16,11 @@ import { RECORDED } from './recording.ts';
 const NOT_DRAWN = /^(Event|(Cluster)?Role(Binding)?)\//;
 
 /** The first frame of the default cluster, without the objects that no diagram shows. */
-export function record(): FrameMessage {
+export function record(hasShop = false): FrameMessage {
   loadAllParts();
   const said: FromWorker[] = [];
   const host = new Host((message) => said.push(message), { now: () => 0, after: () => {} });
-  host.receive({ type: 'create', options: RECORDED, speed: 'story', playing: true });
+  host.receive({ type: 'create', options: RECORDED, hasShop, speed: 'story', playing: true });
   const first = said.find((message) => message.type === 'frame');
   if (first === undefined) throw new Error('The worker shows no default cluster.');
   return { ...first, frame: { ...first.frame, objects: first.frame.objects.filter(([key]) => !NOT_DRAWN.test(key)) } };

@@ -1,19 +1,22 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
+import { isSameStart, type RunStart } from '../../model/runs/same-start.ts';
 import { CURRENT_VERSION } from '../../model/versions/releases.ts';
 
 /** The cluster that the full page shows when its address asks for nothing else. */
 export const RECORDED: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 
 /**
- * The scripts with what the engine said during the build (scripts/recorded-start.ts): the first frame of that cluster, and
- * the opening of the first visit. Each sets a global variable of its own name.
+ * The scripts with what the engine said during the build (scripts/recorded-start.ts): the first frame of that cluster, the
+ * same with the shop, and the opening of the first visit. Each sets a global variable of its own name.
  */
 export const RECORDED_SCRIPT = 'recorded-start';
+export const RECORDED_SHOP_SCRIPT = 'recorded-shop';
 export const RECORDED_VISIT_SCRIPT = 'recorded-visit';
 
-export function isRecorded(options: ClusterOptions): boolean {
-  const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  return given.length === 2 && options.seed === RECORDED.seed && options.version === RECORDED.version;
+/** The script with the first frame of a run, if the build has recorded it. */
+export function recordingOf({ options, hasShop }: RunStart): string | undefined {
+  if (!isSameStart({ options }, { options: RECORDED })) return undefined;
+  return hasShop ? RECORDED_SHOP_SCRIPT : RECORDED_SCRIPT;
 }
 
 /** A recording, as soon as the page has it. Undefined if src/boot.ts has not asked for it, or it did not arrive. */

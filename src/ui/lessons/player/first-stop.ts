@@ -1,10 +1,12 @@
 /** The cluster in which a lesson begins, which the engine can prepare before the lesson is opened. */
 
+import { expectedByEarlyEngine } from '../../../client/early-engine.ts';
 import type { Entry } from '../../../lessons/format/calls.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { variablesOf } from '../../../lessons/format/variation.ts';
 import { stopDataOf } from '../../../lessons/walk/visits.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
+import { newSeed, optionsOfLesson } from '../../kit/expected-start.ts';
 import { call } from '../../session/calls.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -17,25 +19,18 @@ interface Preparation {
 
 const preparationOf = perSession((): Preparation => ({}));
 
-/** Each attempt at a lesson that varies is a different one. */
-const newSeed = (): number => 1 + Math.floor(Math.random() * 999_999);
-let nextSeed = newSeed();
-
-const optionsOf = ({ cluster, vary }: Lesson, seed: number | undefined): ClusterOptions => ({
-  ...cluster,
-  seed: seed ?? cluster?.seed ?? (vary ? nextSeed : 1),
-});
+let nextSeed = expectedByEarlyEngine()?.options?.seed ?? newSeed();
 
 /** The options for an attempt that begins now. */
 export function takeOptions(lesson: Lesson, seed: number | undefined): ClusterOptions {
-  const options = optionsOf(lesson, seed);
+  const options = optionsOfLesson(lesson, nextSeed, seed);
   nextSeed = newSeed();
   return options;
 }
 
 /** Replaces the cluster with that of a lesson that will probably be opened next, and prepares its first stop. */
 export function prepareLesson(session: Session, lesson: Lesson, seed?: number): void {
-  const options = optionsOf(lesson, seed);
+  const options = optionsOfLesson(lesson, nextSeed, seed);
   const variables = lesson.vary && variablesOf(lesson, options.seed);
   const run = Math.max(session.mirror.run, 0) + 1;
   createCluster(session, options, { playing: false, speed: 'story' });

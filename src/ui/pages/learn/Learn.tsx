@@ -19,6 +19,11 @@ const Review = lazy(() => import('./Review.tsx'));
 const Handout = lazy(() => import('../../lessons/handout/Handout.tsx'));
 const Homework = lazy(() => import('./Homework.tsx'));
 
+/** `lazy` suspends once even for code that is there, and React then keeps the fallback for 300 ms. */
+export async function loadPlaying(): Promise<void> {
+  Playing = (await import('./Playing.tsx')).Playing;
+}
+
 function onHash(changed: () => void): () => void {
   addEventListener('hashchange', changed);
   return () => removeEventListener('hashchange', changed);
@@ -35,7 +40,6 @@ function getReadyOnUse(lesson: Lesson): () => void {
     listening.abort();
     const loaded = await import('./Playing.tsx');
     if (waiting.signal.aborted) return;
-    // `lazy` suspends once even for code that is there, and React then keeps the fallback for 300 ms.
     Playing = loaded.Playing;
     loaded.getReadyFor(lesson);
   };

@@ -46,9 +46,17 @@ const pageSession = createSession(createWorkerSource());
 
 /** Starts the engine and has it prepare the lesson's first stop, while the reader is still on the cover. */
 export function getReadyFor(lesson: Lesson): void {
-  void loadPicture(viewAt(lesson, 0));
-  if (isHandsOn(lesson) || lesson.stops[0]?.goal) void import('../../features/terminal/Terminal.tsx');
+  loadStop(lesson, 0);
   if (askedVersion().version === undefined) prepareLesson(pageSession, lesson, seedOfAddress());
+}
+
+/** Loads the code of a stop's picture and terminal while the engine is busy. Whoever shows them reports a failure. */
+function loadStop(lesson: Lesson, index: number): void {
+  const hasTerminal = isHandsOn(lesson) || lesson.stops[index]?.goal !== undefined;
+  void Promise.allSettled([
+    loadPicture(viewAt(lesson, index)),
+    hasTerminal && import('../../features/terminal/Terminal.tsx'),
+  ]);
 }
 
 /** Plays a lesson as a page of its own; without a source, the one that the address names. */
@@ -78,6 +86,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
       data.id !== undefined && typeof source === 'object'
         ? { id: data.id, lesson: source, index: stopOfAddress() }
         : undefined;
+    if (asked) loadStop(asked.lesson, asked.index);
     // A file that is too long for the address has nothing to do with what was kept under it.
     const resumed = typeof source === 'string' ? Promise.resolve(false) : resume(session, asked);
     const begin = async (): Promise<void> => {

@@ -123,9 +123,7 @@ class Frame {
     tellNeighbours(this.#since);
     tellPage({ event: 'start', since: this.#since });
     this.#poster.wait();
-    const openPlayer = await loadPlayer(this.#options.lang).catch(() =>
-      Promise.reject(new Error(this.#words.notLoaded)),
-    );
+    const openPlayer = await loadPlayer(this.#options).catch(() => Promise.reject(new Error(this.#words.notLoaded)));
     const { bookmark } = this.#first;
     const player = await openPlayer({
       options: this.#options,

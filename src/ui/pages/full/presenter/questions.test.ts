@@ -7,10 +7,10 @@ import { filesAt } from '../../../../lessons/format/stop-files.ts';
 import { enter } from '../../../../lessons/play/stops.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { VISIT_CLUSTER, VISIT_SETUP } from '../../../../model/runs/first-visit.ts';
+import { SHOP_SETUP } from '../../../../model/runs/shop.ts';
 import { unansweredOf } from '../../../../model/traffic/tallies.ts';
 import { ANY_NODE, type UsersView } from '../../../../model/views/users.ts';
 import { stepHostOf } from '../../../../runs/steps/performer.ts';
-import { SHOP_SETUP } from '../../../features/free-play/shop.ts';
 import { PER_SECOND } from '../../../session/users.ts';
 import { QUESTIONS, type Question, type Share } from './test-questions.ts';
 
