@@ -14,12 +14,15 @@ import { framesOfMap } from './bench-map.mjs';
 import { openingOfRun } from './bench-opening.mjs';
 import { OVERLOADED_VIEWS, openOverloaded } from './bench-overload.mjs';
 import { costOfRequests } from './bench-requests.mjs';
+import { timesOfStart, usageOf, usageWithTraffic } from './bench-start.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pullPlug, SLOWER } from './bench-visits.mjs';
 import { launchOptions } from './browser.mjs';
 
 /** 10 nodes; 100 pods for the frames, 1,000 for the tasks. */
 const FIGURES = {
   'page-first-act': (page) => firstStep(page, server),
+  'page-start': () => timesOfStart(browser, base),
+  'page-cpu-traffic': () => usageWithTraffic(browser, base),
   'page-lesson': (page) => lessonOpening(page, base),
   'page-open-run': (page) => openingOfRun(page, base),
   'page-lab-next': (page) => nextPageOfLab(page, base),
@@ -204,14 +207,7 @@ async function usage(page, query) {
   // Until then the browser is busy keeping all files for offline use.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   await page.waitForTimeout(OPENING_MS);
-  const session = await page.context().browser().newBrowserCDPSession();
-  const used = async () => {
-    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-  };
-  const before = await used();
-  await page.waitForTimeout(WATCHED_MS);
-  return (((await used()) - before) * 100_000) / WATCHED_MS;
+  return usageOf(page, WATCHED_MS);
 }
 
 /** MB that twenty embeds add to a page when three were played in turn: private memory of the browser's renderers, on Linux. */

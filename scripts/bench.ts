@@ -140,6 +140,8 @@ let measuredSizes: readonly Size[] | undefined;
 /** Figures of the built page in a real Chromium, by scripts/bench-page.mjs. */
 const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-first-act': { unit: 'ms on a slow line', target: 2700 },
+  'page-start': { unit: 'times as long as the build in AGAINST' },
+  'page-cpu-traffic': { unit: 'times as much as the build in AGAINST' },
   'page-lesson': { unit: 'ms', target: 1000 },
   'page-open-run': { unit: 'times as long as an empty run', target: 1.7 },
   'page-lab-next': { unit: 'times as long as an empty lab', target: 1.5 },
@@ -177,7 +179,10 @@ if (first === MEASURE) {
   process.exitCode = comparison.status ?? 1;
 } else {
   const known = [...Object.keys(FIGURES), ...Object.keys(SIZES), ...Object.keys(PAGE)];
-  const wanted = first === undefined ? known : [first, ...rest];
+  const wanted =
+    first === undefined
+      ? known.filter((name) => process.env.AGAINST || !PAGE[name]?.unit.endsWith('AGAINST'))
+      : [first, ...rest];
   const unknown = wanted.filter((name) => !known.includes(name));
   if (unknown.length > 0) {
     console.error(`No such figure: ${unknown.join(', ')}. There are ${known.join(', ')}.`);

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
 import type { PartsOwner } from '../src/worker/part-scripts.ts';
 import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
-import { partScripts } from './engine-parts.ts';
+import { engineIn, partScripts } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';
 
 /** In the order in which they are built: the embed and the lab name the player, and the offline worker all files. */
@@ -114,12 +114,6 @@ export function withoutCors(): Plugin {
   };
 }
 
-function engineIn(bundle: Rolldown.OutputBundle): string {
-  const file = Object.keys(bundle).find((name) => name.startsWith('assets/engine.worker-'));
-  if (file === undefined) throw new Error('The build has no script of the engine.');
-  return file;
-}
-
 /** Tells src/boot.ts what the full page's diagram needs, and what a first visit needs instead of the full page. */
 function laterFiles(bundle: Rolldown.OutputBundle, html: string): string {
   const recording = (name: string): string[] => Object.keys(bundle).filter((file) => file.includes(name));
@@ -159,8 +153,8 @@ function withBoot(html: string, attributes: string): string {
     .replace('</head>', `${linkTo('session')}$&`);
 }
 
-/** Pictures for previews of links, and what only an embed needs. */
-const NOT_KEPT = /\.png$|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab|offline)\.js$/;
+/** Pictures for previews of links, what only an embed needs, and the recorded runs, which the engine can do without. */
+const NOT_KEPT = /\.png$|embed|recorded-run|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab|offline)\.js$/;
 
 export const filesForOffline = (outDir: string): string[] =>
   readdirSync(outDir, { recursive: true, encoding: 'utf8' })

@@ -60,6 +60,12 @@ export function partScripts(owner: PartsOwner): Plugin {
   };
 }
 
+export function engineIn(bundle: Rolldown.OutputBundle): string {
+  const file = Object.keys(bundle).find((name) => name.startsWith('assets/engine.worker-'));
+  if (file === undefined) throw new Error('The build has no script of the engine.');
+  return file;
+}
+
 /** A part that is also imported statically would be in the engine's first script. */
 const onlyOnDemand: Plugin = {
   name: 'only-on-demand',

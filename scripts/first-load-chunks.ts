@@ -7,6 +7,7 @@ const FULL_PAGE = source('main.tsx');
 const VISIT = source('ui/pages/visit/start.tsx');
 const PLAYING = source('ui/pages/learn/Playing.tsx');
 const PICTURE = source('ui/stage/Flow.tsx');
+const WORDS = source('words/index.ts');
 
 type Chunk = readonly [name: string, roots: readonly string[], only?: RegExp];
 
@@ -33,8 +34,19 @@ const PICTURE_CHUNKS: readonly Chunk[] = [
 /** The kit and the picture of the cluster, which the stage also loads for the picture of any idea. */
 const VISIT_CHUNKS: readonly Chunk[] = [['picture-kit', [VISIT], /^(?!.*(pages\/visit\/|visit\.(tsx?|json)$))/]];
 
-const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS, ...VISIT_CHUNKS];
+/** What a page of Learn needs to play a lesson. Free play comes to need the first three, and its guide the fourth. */
+const LESSON_CHUNKS: readonly Chunk[] = [
+  ['learn', [source('learn.tsx'), PLAYING]],
+  ['later-words', [WORDS]],
+  ['common', [PLAYING], /^(?!.*\/(lessons|learn)\/)/],
+  ['lesson-player', [PLAYING], /\/lessons\//],
+  ['lesson-page', [PLAYING], /\/learn\//],
+];
+
+const CHUNKS = [...PAGE_CHUNKS, ...PICTURE_CHUNKS, ...VISIT_CHUNKS, ...LESSON_CHUNKS];
 const NAMES = [...new Set(CHUNKS.map(([name]) => name))];
+
+const FIRST_NAMES = [...PAGE_CHUNKS, ...PICTURE_CHUNKS, ...VISIT_CHUNKS].map(([name]) => name);
 
 /** The files of the picture's chunks, in the order in which they can run. */
 export const pictureFiles = (bundle: Rolldown.OutputBundle): string[] =>
@@ -61,7 +73,8 @@ export function visitFiles(bundle: Rolldown.OutputBundle): string[] {
 export function firstLoadChunks(): Rolldown.CodeSplittingOptions {
   const known = new Map<string, Set<string>>();
   const importedBy = (root: string, context: Rolldown.ChunkingContext): Set<string> => {
-    const modules = known.get(root) ?? new Set(root === PICTURE ? [root] : context.getModuleInfo(root)?.importedIds);
+    const modules =
+      known.get(root) ?? new Set([PICTURE, WORDS].includes(root) ? [root] : context.getModuleInfo(root)?.importedIds);
     // A set may grow while it is walked.
     if (!known.has(root))
       for (const id of modules) for (const next of context.getModuleInfo(id)?.importedIds ?? []) modules.add(next);
@@ -95,7 +108,7 @@ export function compileHints(): Plugin {
       order: 'post',
       handler(_, bundle) {
         for (const chunk of Object.values(bundle))
-          if (chunk.type === 'chunk' && NAMES.includes(chunk.name))
+          if (chunk.type === 'chunk' && FIRST_NAMES.includes(chunk.name))
             chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`;
       },
     },

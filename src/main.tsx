@@ -1,7 +1,6 @@
 import { createWorkerSource } from './client/client.ts';
 import { FIRST_VIEW, isMap } from './model/view-addresses.ts';
 import { loadPictureActions } from './ui/features/diagram/perform.ts';
-import { skipSetUp } from './ui/features/free-play/skip-set-up.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
@@ -55,7 +54,6 @@ if (!isFixture) {
   const before = workToResume();
   const hasShop = start.hasShop && before === undefined;
   session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods, hasShop });
-  if (hasShop) skipSetUp(session);
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
   if (before === undefined) void loadRunOfAddress(session);

@@ -31,6 +31,7 @@ import { countUsers, type UsersCounts, viewUsers } from './inputs/users/viewing.
 import type { Kernel } from './kernel/kernel.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { part } from './kernel/parts.ts';
+import { takeRecording } from './kernel/recording.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import type { Message } from './kernel/types.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
@@ -300,6 +301,11 @@ export class ClusterQueries {
 
   snapshot(): PackedSnapshot {
     return pack(takeSnapshot(this.kernel, this.inputs, { withDisks: true }));
+  }
+
+  /** @internal */
+  recording(): PackedSnapshot {
+    return takeRecording(this.kernel, this.inputs);
   }
 
   /** Equal for equal clusters. */

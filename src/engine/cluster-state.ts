@@ -5,6 +5,7 @@ import type { InputState, KernelAndInputs } from './inputs/state.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { continueMoment, type Moment } from './kernel/moment.ts';
 import { type PackedSnapshot, unpack } from './kernel/pack.ts';
+import { restoreRecording } from './kernel/recording.ts';
 import { restoreSnapshot } from './kernel/snapshot.ts';
 import { booting } from './setup/bootstrap.ts';
 import { planMachines } from './setup/machines.ts';
@@ -19,6 +20,12 @@ export function newState(options: ClusterOptions, choices?: SavedChoices, begin 
 /** The state of a cluster that continues a snapshot. Throws an `EngineError` for a snapshot that it cannot read. */
 export const stateOfSnapshot = (snapshot: PackedSnapshot): KernelAndInputs =>
   continued(restoreSnapshot(definitions, unpack(snapshot)));
+
+/** The state of a recorded cluster. It takes the `options` as they are given, because their order is part of a digest. */
+export function stateOfRecording(recording: PackedSnapshot, options: ClusterOptions): KernelAndInputs {
+  const { kernel, more } = restoreRecording(definitions, recording);
+  return continued({ kernel, more: { ...(more as InputState), options } });
+}
 
 /** The state of a cluster that continues from a moment. */
 export const stateOfMoment = (moment: Moment): KernelAndInputs => continued(continueMoment(definitions, moment));

@@ -24,7 +24,7 @@ import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
 import { ClusterClock, type HasFailed } from './cluster-clock.ts';
 import { KUBECTL } from './cluster-queries.ts';
-import { newState, stateOfMoment, stateOfSnapshot } from './cluster-state.ts';
+import { newState, stateOfMoment, stateOfRecording, stateOfSnapshot } from './cluster-state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
 import { deletionOf } from './inputs/acts/acts.ts';
 import { submitGroupChange, takeGroupAnswer } from './inputs/acts/group-changes.ts';
@@ -54,6 +54,7 @@ export type { WatchEvent } from './api/client/messages.ts';
 export { isRead } from './api/client/read-requests.ts';
 export { outlineOf, readManifests } from './api/manifests.ts';
 export { readYaml } from './api/read-yaml.ts';
+export { requireSchemas } from './api/schema.ts';
 export { lineOfField, parseYaml } from './api/yaml.ts';
 export { parseImageReference } from './components/runtime/image-reference.ts';
 export { imageNamed, pullError } from './components/runtime/images.ts';
@@ -68,7 +69,7 @@ export type { Crash } from './inputs/crash-recovery.ts';
 export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
 export { randomFault } from './inputs/faults/chaos.ts';
-export { type Choice, choicesUpTo } from './kernel/choices.ts';
+export { type Choice, choicesUpTo, linked } from './kernel/choices.ts';
 export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
@@ -145,6 +146,10 @@ export function resumeCluster(snapshot: PackedSnapshot, last?: Choice, saved?: S
   kernel.objectLimit = objectLimitOf(cluster.options);
   return cluster;
 }
+
+/** A page's cluster from what `recording` has given of one with these options. */
+export const continueRecording = (recording: PackedSnapshot, options: ClusterOptions): SimulatedCluster =>
+  forPage(stateOfRecording(recording, options));
 
 export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedCluster(...stateOfMoment(moment));
 

@@ -35,6 +35,7 @@ export function openShop(history: History, since: number): void {
     until += thenMs;
     if (until > history.cluster.now) history.advanceTo(until);
   }
+  history.setUpInputs = history.script.inputs.length;
 }
 
 /** Makes a cluster a little at a time, so that the worker can report progress and hear that it is cancelled. */

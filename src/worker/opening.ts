@@ -1,4 +1,4 @@
-import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
+import { type Crash, requireSchemas, type SimulatedCluster } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { FromWorker } from '../model/channel/messages.ts';
 import type { Expected, Speed, Start } from '../model/protocol/playback.ts';
@@ -9,10 +9,12 @@ import { type Earlier, History } from '../runs/history/history.ts';
 import { Loading } from '../runs/saving/loading.ts';
 import { resume } from '../runs/saving/resume-point.ts';
 import { type Recorder, recordOf } from './frames/recorder.ts';
-import { type ClusterOrder, Making, openShop } from './making.ts';
+import { type ClusterOrder, Making } from './making.ts';
 import { type LongTasks, PROGRESS_MS } from './playback/long-tasks.ts';
 import type { Clock } from './playback/real-time.ts';
 import type { Stop } from './playback/ticks.ts';
+import { importRun } from './recorded/runs.ts';
+import { continuedRun, type NewRun, playedRun } from './small-runs.ts';
 
 /** What opening a run needs of the host. */
 interface Opener {
@@ -26,12 +28,6 @@ interface Opener {
   begin(history: History, start: Start, record?: RunRecord): void;
 }
 
-/** A new run, with what has happened in it that nobody has watched. */
-interface Made {
-  readonly history: History;
-  readonly record?: RunRecord;
-}
-
 /** Makes a new cluster or loads a saved run. Until that has succeeded, the run that was shown before stays. */
 export class Opening {
   private readonly host: Opener;
@@ -40,7 +36,7 @@ export class Opening {
   /** The saved run that was asked for, and its replay once its cluster is made. */
   private run: Run | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
-  private expected: (ClusterOrder & Made) | undefined;
+  private expected: (ClusterOrder & NewRun) | undefined;
   private reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(host: Opener) {
@@ -60,11 +56,16 @@ export class Opening {
   /** Makes the cluster that the page will probably ask for first. */
   expect({ options, hasShop }: Expected): void {
     if (options === undefined || isLarge(options)) return;
-    this.expected = { options, hasShop, ...this.madeAtOnce({ options, hasShop }) };
+    // A missing part stops the work at hand, so this one is asked for before any is done.
+    requireSchemas(options.version);
+    const start = { options, hasShop };
+    const recorded = importRun(start);
+    const run = recorded ? continuedRun(start, recorded, this.historyOf) : playedRun(start, this.historyOf);
+    this.expected = { ...start, ...run };
   }
 
   load(run: Run, resumePoint?: string): void {
-    const replayIn = ({ history }: Made): void => {
+    const replayIn = ({ history }: NewRun): void => {
       this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
     };
     try {
@@ -118,14 +119,14 @@ export class Opening {
     if (this.run !== undefined) this.endLoading(this.run, { isCancelled: true });
   }
 
-  historyOf(cluster: SimulatedCluster, earlier?: Earlier): History {
+  readonly historyOf = (cluster: SimulatedCluster, earlier?: Earlier): History => {
     const { clock, outlives } = this.host;
     this.knownCrashes.clear();
     return new History(cluster, () => clock.now(), outlives ? (crash) => this.crashed(crash) : undefined, earlier);
-  }
+  };
 
   /** A small cluster is made at once, and a large one between ticks. */
-  private make(order: ClusterOrder, done: (made: Made) => void): void {
+  private make(order: ClusterOrder, done: (made: NewRun) => void): void {
     const { options, choices, pods } = order;
     const { expected, host } = this;
     this.loading = undefined;
@@ -133,20 +134,11 @@ export class Opening {
     const refusal = tooManyWorkers(options);
     if (refusal !== undefined) throw new RangeError(refusal);
     if (isLarge(options) || pods) {
-      const historyOf = (cluster: SimulatedCluster): History => this.historyOf(cluster);
-      host.longTasks.start(new Making(order, historyOf, (history) => done({ history })));
+      host.longTasks.start(new Making(order, this.historyOf, (history) => done({ history })));
     } else {
       const isExpected = expected !== undefined && choices === undefined && isSameStart(expected, order);
-      host.longTasks.end(() => done(isExpected ? expected : this.madeAtOnce(order)));
+      host.longTasks.end(() => done(isExpected ? expected : playedRun(order, this.historyOf)));
     }
-  }
-
-  private madeAtOnce({ options, choices, hasShop }: ClusterOrder): Made {
-    const history = this.historyOf(createCluster(options, choices));
-    if (!hasShop) return { history };
-    const recorder = recordOf(history.cluster);
-    openShop(history, history.cluster.now);
-    return { history, record: recorder.take() };
   }
 
   private endLoading({ name }: Run, outcome: Omit<Extract<FromWorker, { type: 'loaded' }>, 'type' | 'name'>): void {

@@ -26,6 +26,10 @@ export function choicesUpTo(last: Choice | undefined): Choice[] {
   return all.reverse();
 }
 
+/** The last of these choices, which are oldest first. */
+export const linked = (choices: readonly Omit<Choice, 'previous'>[]): Choice | undefined =>
+  choices.reduce<Choice | undefined>((previous, choice) => ({ ...choice, previous }), undefined);
+
 interface Clock {
   readonly now: number;
   readonly streams: ReadonlyMap<Address, Stream>;

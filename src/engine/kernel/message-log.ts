@@ -23,6 +23,14 @@ export interface KeptLog {
   readonly newest: number;
 }
 
+/** The log as plain data. */
+export interface LogDump {
+  readonly news: readonly Message[];
+  readonly roots: readonly Message[];
+  readonly also: readonly (readonly [number, readonly number[]])[];
+  readonly acts: readonly Message[];
+}
+
 /**
  * Past messages by id. It keeps non-periodic messages, the newest with their whole bodies. Of periodic messages it
  * keeps the newest, and those that caused a non-periodic one. So a chain of causes has no gaps as far back as the log
@@ -123,6 +131,22 @@ export class MessageLog {
     for (const [id, root] of log.roots) if (id < newest) copy.roots.set(id, root);
     for (const [id, also] of log.also) if (id < newest) copy.also.set(id, also);
     return copy;
+  }
+
+  /** Of the periodic messages it has only those that a chain of causes can reach, also from the messages that are `due`. */
+  dump(due: readonly Message[]): LogDump {
+    const copy = MessageLog.of(this.keep(Number.POSITIVE_INFINITY));
+    for (const message of due) if (message.periodic) copy.keepRoots(message);
+    return { news: [...this.from(0)], roots: [...copy.roots.values()], also: [...this.also], acts: this.acts };
+  }
+
+  static load({ news, roots, also, acts }: LogDump): MessageLog {
+    const log = new MessageLog();
+    for (let at = 0; at < news.length; at += CHUNK) log.chunks.push({ news: news.slice(at, at + CHUNK) });
+    for (const root of roots) log.roots.set(root.id, root);
+    for (const [id, causes] of also) log.also.set(id, causes);
+    log.acts = [...acts];
+    return log;
   }
 
   /** Place of the chunk that an id would be in; -1 for one that is older than all. */

@@ -1,4 +1,4 @@
-import type { Choice, Moment, Position } from '../../engine/cluster.ts';
+import type { Choice, Moment, Position, SimulatedCluster } from '../../engine/cluster.ts';
 import { isBefore, type Playhead, type RecordedInput, type Script } from './playhead.ts';
 
 /** A checkpoint of a branch. */
@@ -10,6 +10,23 @@ export interface Kept extends Position {
   /** Engine work since the beginning of the run, in ms. */
   readonly work: number;
   readonly bytes: number;
+}
+
+/** The first checkpoint of a run, whose cluster is made only when it is needed. */
+export function keptOnDemand({ at, after, cluster }: Position & { cluster(): SimulatedCluster }): Kept {
+  let made: Moment | undefined;
+  return {
+    at,
+    after,
+    get moment() {
+      made ??= cluster().moment();
+      return made;
+    },
+    entered: 0,
+    pending: [],
+    work: 0,
+    bytes: 0,
+  };
 }
 
 /** One future of a run: its inputs and its checkpoints. */

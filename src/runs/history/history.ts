@@ -11,7 +11,7 @@ import type { Act } from '../../model/protocol/act.ts';
 import type { BranchView, HistoryView } from '../../model/protocol/playback.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import { titleOf } from './act-title.ts';
-import { type Branch, type Kept, nameOf, upTo } from './branch.ts';
+import { type Branch, type Kept, keptOnDemand, nameOf, upTo } from './branch.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { startOfLastAction } from './last-action.ts';
 import { isBefore, Playhead, type RecordedInput, type Running, type Script } from './playhead.ts';
@@ -24,6 +24,8 @@ const FEWER_WHILE_LOADING = 10;
 export interface Earlier {
   readonly inputs: readonly RecordedInput[];
   readonly running: readonly Running[];
+  /** With this, the past can be reached all the same. `cluster` makes the run's first cluster when somebody goes there. */
+  readonly beginning?: Position & { cluster(): SimulatedCluster };
 }
 
 /**
@@ -51,7 +53,7 @@ export class History {
     this.current = {
       id: 1,
       name: 'main',
-      forkedAt: cluster.now,
+      forkedAt: earlier?.beginning?.at ?? cluster.now,
       inputs: [...(earlier?.inputs ?? [])],
       kept: [],
       end: cluster.position,
@@ -60,7 +62,11 @@ export class History {
     this.all = [this.current];
     this.checkpoints = new Checkpoints(this.all, realNow, this.isLarge);
     this.keep();
+    if (earlier?.beginning) this.current.kept.unshift(keptOnDemand(earlier.beginning));
   }
+
+  /** So many of the first inputs have only set the stage, and begin no story. */
+  setUpInputs = 0;
 
   /** Whether what happens just now happened before. */
   isReplaying = false;
@@ -231,7 +237,9 @@ export class History {
   /** When something was last done before the moment that is shown; undefined when nothing was. */
   get lastActAt(): number | undefined {
     const [first] = this.current.kept as [Kept];
-    return this.head.entered > first.entered ? this.current.inputs[this.head.entered - 1]?.at : undefined;
+    return this.head.entered > Math.max(first.entered, this.setUpInputs)
+      ? this.current.inputs[this.head.entered - 1]?.at
+      : undefined;
   }
 
   /** The acts that wait for their outcome, and the typed commands that have not ended. */

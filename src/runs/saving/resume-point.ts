@@ -2,7 +2,14 @@
  * A resume point lets a long run be opened without replaying it. It is a cache that only the build which wrote it may
  * read, and no stored format: whoever keeps one keeps the run too.
  */
-import { type Choice, choicesUpTo, resumeCluster, type SimulatedCluster, type Snapshot } from '../../engine/cluster.ts';
+import {
+  type Choice,
+  choicesUpTo,
+  linked,
+  resumeCluster,
+  type SimulatedCluster,
+  type Snapshot,
+} from '../../engine/cluster.ts';
 import { loadedParts, type PartName, part, stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { Run, RunInput } from '../../model/runs/run.ts';
 import type { Earlier, History } from '../history/history.ts';
@@ -39,9 +46,7 @@ export function resume(run: Run, text: string): { cluster: SimulatedCluster; ear
   try {
     const { snapshot, parts, choices, entered, running } = parsed(text);
     for (const name of parts) part(name);
-    let last: Choice | undefined;
-    for (const choice of choices) last = { ...choice, previous: last };
-    const cluster = resumeCluster(snapshot, last, run.choices);
+    const cluster = resumeCluster(snapshot, linked(choices), run.choices);
     if (entered > run.inputs.length || isBefore(run.inputs[entered] ?? run.until, cluster.position)) return undefined;
     const inputs = run.inputs.slice(0, entered).map(withResult);
     const commands = running.map(({ index, ...rest }) => ({ ...rest, input: inputs[index] as RecordedInput }));

@@ -1,21 +1,32 @@
 /**
- * At 1.6 Mbit/s, three seconds bring about 500 kB, and the engine alone is larger. So the build records the full page's
- * first frame here, and the first visit's opening in src/server/headless/record-visit.ts. The engine then gets the same acts
- * at the same virtual times, and is shown when it has reached the moment that the recording shows.
- *
- * The engine is hundreds of small modules, and the default cluster needs most of them, so no split brings it near
- * that. A recorded snapshot saves the worker a quarter of a second, but its 81 kB take longer than that to load.
- * Brotli saves a sixth, but only on hosts that offer it, and browsers ask for it only over HTTPS.
+ * What the build records for a quick start. A page shows the first frame while its engine is on its way, and an engine
+ * that a near server has started early continues a recorded run instead of booting. docs/contributors/decisions.md says
+ * what else was tried.
  */
 import { loadAllParts } from '../../engine/parts.ts';
 import type { FrameMessage, FromWorker } from '../../model/channel/messages.ts';
+import type { RunStart } from '../../model/runs/same-start.ts';
+import { History } from '../../runs/history/history.ts';
 import { Host } from '../host.ts';
+import { playedRun } from '../small-runs.ts';
 import { RECORDED } from './recording.ts';
+import type { RecordedRun } from './runs.ts';
 
 /** Half of a new cluster's objects, and none of them is drawn. */
 const NOT_DRAWN = /^(Event|(Cluster)?Role(Binding)?)\//;
 
-/** The first frame of the default cluster, without the objects that no diagram shows. */
+export function recordRun(start: RunStart): RecordedRun {
+  loadAllParts();
+  let beginning = { at: 0, after: 0 };
+  const { history, record } = playedRun(start, (cluster) => {
+    beginning = cluster.position;
+    return new History(cluster, () => 0);
+  });
+  const inputs = history.script.inputs.map(({ at, after, input }) => ({ at, after, input }));
+  return { cluster: history.cluster.recording(), beginning, inputs, record };
+}
+
+/** The first frame of the default cluster, without its past and the objects that no diagram shows. */
 export function record(hasShop = false): FrameMessage {
   loadAllParts();
   const said: FromWorker[] = [];
@@ -23,5 +34,6 @@ export function record(hasShop = false): FrameMessage {
   host.receive({ type: 'create', options: RECORDED, hasShop, speed: 'story', playing: true });
   const first = said.find((message) => message.type === 'frame');
   if (first === undefined) throw new Error('The worker shows no default cluster.');
-  return { ...first, frame: { ...first.frame, objects: first.frame.objects.filter(([key]) => !NOT_DRAWN.test(key)) } };
+  const { record: _, frame, ...rest } = first;
+  return { ...rest, frame: { ...frame, objects: frame.objects.filter(([key]) => !NOT_DRAWN.test(key)) } };
 }
