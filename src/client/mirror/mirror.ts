@@ -153,6 +153,11 @@ export class Mirror implements ClusterState {
     return this.countOfKind('Pod') > CROWD;
   }
 
+  /** Nothing happens but heartbeats and requests that are answered, so whatever follows the cluster may do so less often. */
+  get isAtRest(): boolean {
+    return this.settled && this.users.every(({ isAsking, served }) => !isAsking || served?.percent === 100);
+  }
+
   get lastWritten(): Iterable<string> {
     return this.#written;
   }

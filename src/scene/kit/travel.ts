@@ -8,6 +8,9 @@ export const MOST_TRAVELLERS = 24;
 /** More requests than this on their way at once would be a stream, and not single requests. */
 export const MOST_BEADS = 8;
 
+/** Real time between two drawings of a cluster at rest, and so between two batches of its requests. */
+export const REDRAW_AT_REST_MS = 750;
+
 export const travelMs = ({ length }: Pick<Path, 'length'>): number => Math.min(1100, 400 + length);
 
 /** A box that changes its place goes back along the way by which it came, and then out along the new one. */

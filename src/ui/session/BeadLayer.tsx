@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { prefersReducedMotion } from '../../client/client.ts';
 import { pathOf } from '../../scene/kit/geometry.ts';
 import type { PipeBead } from '../../scene/kit/scene.ts';
-import { beadMs, MOST_BEADS } from '../../scene/kit/travel.ts';
+import { beadMs, MOST_BEADS, REDRAW_AT_REST_MS } from '../../scene/kit/travel.ts';
 import styles from './BeadLayer.module.css';
 import { useSession } from './context.ts';
 
@@ -12,6 +12,9 @@ const SPREAD_MS = 400;
 const APART = 3.5;
 /** A request that is older than this in virtual time was not sent while the reader watched. */
 const OLDEST_MS = 6_000;
+
+/** At rest beads move 30 times a second, and all at once, so that the browser draws only half of its frames. */
+const RESTING_STEP_MS = 1000 / 30;
 
 interface BeadLayerProps {
   readonly beads: readonly PipeBead[];
@@ -36,16 +39,18 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
     const starting = room > 0 ? fresh.sort((one, other) => one.sentAt - other.sentAt).slice(-room) : [];
     const first = Math.min(...starting.map(({ sentAt }) => sentAt));
     const now = performance.now();
+    const { isAtRest } = mirror;
+    const spreadMs = isAtRest ? REDRAW_AT_REST_MS : SPREAD_MS;
     const starts = nextStarts.current;
     for (const [place, at] of starts) if (at < now) starts.delete(place);
     for (const bead of starting) {
       const place = JSON.stringify(bead.points[0]);
       const wait = (starts.get(place) ?? now) - now;
-      if (wait > SPREAD_MS) continue;
-      const delay = Math.max(wait, Math.min(SPREAD_MS, (bead.sentAt - first) / rate));
+      if (wait > spreadMs) continue;
+      const delay = Math.max(wait, Math.min(spreadMs, (bead.sentAt - first) / rate));
       const radii = Math.max(APART, pathOf(bead.points).length / bead.radius);
       starts.set(place, now + delay + (APART * beadMs(radii)) / radii);
-      run(holder, bead, delay);
+      run(holder, bead, delay, isAtRest);
     }
   }, [beads, mirror, playback]);
   useEffect(() => {
@@ -86,7 +91,7 @@ function removeStrays(holder: HTMLElement, beads: readonly PipeBead[]): void {
   }
 }
 
-function run(holder: HTMLElement, request: PipeBead, delay: number): void {
+function run(holder: HTMLElement, request: PipeBead, delay: number, isAtRest: boolean): void {
   const { id, sentAt, points, radius, colour, isPulse } = request;
   const { lengths, length } = pathOf(points);
   if (!(length > 0)) return;
@@ -100,5 +105,13 @@ function run(holder: HTMLElement, request: PipeBead, delay: number): void {
   }));
   // Without a place of its own, it would be in the corner whenever no frame applies.
   bead.style.transform = frames.at(-1)?.transform ?? '';
-  bead.animate(frames, { duration: beadMs(length / radius), delay }).onfinish = () => bead.remove();
+  const steps = Math.round(beadMs(length / radius) / RESTING_STEP_MS);
+  const animation = bead.animate(frames, {
+    duration: steps * RESTING_STEP_MS,
+    delay: Math.round(delay / RESTING_STEP_MS) * RESTING_STEP_MS,
+    easing: isAtRest ? `steps(${steps})` : 'linear',
+  });
+  const now = Number(document.timeline.currentTime);
+  if (isAtRest) animation.startTime = now - (now % RESTING_STEP_MS);
+  animation.onfinish = () => bead.remove();
 }

@@ -4,7 +4,7 @@
  * It does so at most about eight times a second, and less often while the cluster is settled or the scene is large.
  * Receiving a frame, running the view and rendering its scene are separate tasks, so that none of them is long.
  */
-import { use, useEffect, useMemo, useRef, useState } from 'react';
+import { use, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Position } from '../../client/mirror/mirror.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
@@ -37,14 +37,14 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const readerFocus = useReaderFocus(hasControls);
   const storyFocus = useStoryFocus();
   const narrow = useView((state) => state.narrow);
-  const [answers, setAnswers] = useState<Answers>();
+  const answers = useRef<Answers>(undefined);
+  const [awaitedAnswers, setAwaitedAnswers] = useState<Answers>();
   const lens = useLens();
   const speed = usePlayback((now) => (now.playing && now.speed !== 'story' ? now.speed : undefined));
   const hasDock = usePreferences((state) => state.dockOpen);
-  const focus = useMemo(
-    () => ({ ...storyFocus, answers, lens, speed, hasDock, isLive: true }),
-    [storyFocus, answers, lens, speed, hasDock],
-  );
+  const focus = { ...storyFocus, lens, speed, hasDock, isLive: true };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these is a reason to draw soon.
+  const version = useMemo(() => ({}), [storyFocus, awaitedAnswers, lens, speed, hasDock]);
   // Mounting React Flow is enough for one task, so the stage begins empty.
   const isMounted = useRef(false);
   useEffect(() => {
@@ -56,7 +56,7 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
     const isNarrowed = narrow !== undefined;
     const scene = view(
       narrow?.(mirror) ?? mirror,
-      { ...readerFocus, ...focus, ...rowOrderOf(session), isNarrowed },
+      { ...readerFocus, ...focus, ...rowOrderOf(session), answers: answers.current, isNarrowed },
       size,
     );
     keepRowOrder(session, scene);
@@ -69,7 +69,10 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const isLarge = shown.scene.boxes.length > MANY_BOXES;
   const isOfRequests = focus.step?.isOfRequests === true && playback.getState().rate > 0;
   const paceForSize = isLarge ? 'large' : 'usual';
-  useRedraw(mirror, focus, isOfRequests ? 'calm' : paceForSize, () => {
+  // The picture of an idea has gauges and countdowns, which move while the cluster rests.
+  const isMap = shown.scene.table !== undefined;
+  const calmPace = isMap && mirror.isAtRest ? 'atRest' : 'calm';
+  useRedraw(mirror, version, isOfRequests ? 'calm' : paceForSize, calmPace, () => {
     try {
       const drawn = draw();
       // React would otherwise render it together with the next frame.
@@ -84,7 +87,16 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
       });
     }
   });
-  useAnswers(shown.scene.queries ?? [], shown.position, setAnswers);
+  const receive = useCallback(
+    (next: Answers): void => {
+      const isRenewal = `${Object.keys(next)}` === `${Object.keys(answers.current ?? {})}`;
+      answers.current = next;
+      // While the clock runs, a cluster at rest is drawn again soon enough.
+      if (!(isRenewal && isMap && mirror.isAtRest && playback.getState().rate > 0)) setAwaitedAnswers(next);
+    },
+    [mirror, playback, isMap],
+  );
+  useAnswers(shown.scene.queries ?? [], shown.position, receive);
   return shown;
 }
 

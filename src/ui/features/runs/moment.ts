@@ -7,6 +7,7 @@ import { runThatStopped } from '../../session/cluster.ts';
 import { dismissMenu } from '../../session/dismissed-menu.ts';
 import { closeLesson, guideOf, guideStore, lessonSupport } from '../../session/guide.ts';
 import { loadRun } from '../../session/load-run.ts';
+import type { PlaybackState } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import { keepRowOrder, rowOrderOf } from '../../session/row-order.ts';
 import type { Session } from '../../session/session.ts';
@@ -73,6 +74,8 @@ export async function openMoment(session: Session, text: string): Promise<void> 
 
 /** A moment is taken no more often than that; a large one less often. */
 const EVERY_MS = 300;
+/** While a cluster at rest only grows older. */
+const AT_REST_MS = 3_000;
 const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
@@ -82,11 +85,13 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
   let waitMs = EVERY_MS;
   let isTaking = false;
   let isStale = false;
+  let takenAt = Number.NEGATIVE_INFINITY;
   const hand = async (): Promise<void> => {
     timer = undefined;
     // In a large cluster the engine's share of the work counts too, and it must not be asked again before it has answered.
     isTaking = session.mirror.isCrowded;
     const asked = performance.now();
+    takenAt = asked;
     const moment = await takeMoment(session, true);
     const began = isTaking ? asked : performance.now();
     await take(moment);
@@ -103,8 +108,18 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     clearTimeout(timer);
     timer = setTimeout(hand);
   };
-  const stores = [session.playback, guideStore(session), session.view, session.camera];
-  const stops = [...stores.map((store) => store.subscribe(changed)), session.mirror.subscribe('marks', acted)];
+  const played = (now: PlaybackState, before: PlaybackState): void => {
+    const isOnlyOlder = now.playing && before.playing && now.frameNow >= before.newest && session.mirror.isAtRest;
+    if (!isOnlyOlder || performance.now() - takenAt > AT_REST_MS) changed();
+  };
+  const stops = [
+    ...[guideStore(session), session.view, session.camera].map((store) => store.subscribe(changed)),
+    session.playback.subscribe(played),
+    session.mirror.subscribe('marks', () => {
+      changed();
+      acted();
+    }),
+  ];
   changed();
   return () => {
     isStale = false;

@@ -4,6 +4,7 @@ import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import { clockText, minuteText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
+import { isPast } from '../../session/playback.ts';
 import { pauseToLookBack, seek, stepBack, stepOn } from '../../session/seek.ts';
 import { useNow, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
@@ -21,9 +22,11 @@ export default function Scrubber() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<ScrubberPainter>(undefined);
   const [tip, setTip] = useState<{ readonly x: number; readonly marks: readonly Mark[] }>();
-  const now = useNow(100);
+  // A running clock would otherwise change the slider's value ten times a second.
+  const unitMs = usePlayback((state) => (state.playing && !isPast(state) ? 1_000 : 100));
+  const now = useNow(unitMs);
   // Rounded like `now`, so that the two are equal at the newest moment.
-  const newest = usePlayback((state) => Math.floor(state.newest / 100) * 100);
+  const newest = usePlayback((state) => Math.floor(state.newest / unitMs) * unitMs);
   useEffect(() => {
     if (canvas.current === null) return;
     const made = new ScrubberPainter(session, canvas.current);

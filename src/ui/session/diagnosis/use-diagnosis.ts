@@ -37,6 +37,10 @@ class Follower {
   /** A question is under way, or the pause after it. */
   #isBusy = false;
   #isOutdated = false;
+  /** The reader has done something since the last question. */
+  #isUrgent = false;
+  /** The pause is a long one, because all was well when it began. */
+  #isResting = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #run: number | undefined;
   #answer: Diagnosis | undefined;
@@ -50,7 +54,7 @@ class Follower {
     const { mirror } = this.#session;
     if (this.#readers++ === 0) {
       this.#stops = [
-        mirror.subscribe('frame', () => this.#ask()),
+        mirror.subscribe('frame', () => (this.#isResting && !mirror.isAtRest ? this.askSoon() : this.#ask())),
         mirror.subscribe('users', () => this.#show()),
         mirror.subscribe('marks', () => this.askSoon()),
         mirror.subscribe('place', () => this.askSoon()),
@@ -65,6 +69,7 @@ class Follower {
 
   /** After something that the reader has done, it does not wait for the end of its pause. */
   askSoon(): void {
+    this.#isUrgent = true;
     this.#isOutdated = true;
     if (this.#pause !== undefined || !this.#isBusy) this.#resume();
   }
@@ -73,6 +78,7 @@ class Follower {
     clearTimeout(this.#pause);
     this.#pause = undefined;
     this.#isBusy = false;
+    this.#isResting = false;
     if (this.#isOutdated && this.#readers > 0) this.#ask();
   }
 
@@ -82,12 +88,15 @@ class Follower {
     if (this.#isBusy || closed.aborted || !mirror.ready || !source.isConnected()) return;
     this.#isBusy = true;
     this.#isOutdated = false;
+    this.#isUrgent = false;
     const askedAt = performance.now();
     void source.query({ ask: 'diagnosis', dismissedAt: this.#dismissedAt() }).then((diagnosis) => {
       this.#answer = diagnosis ?? this.#answer;
       this.#show();
       const most = mirror.isCrowded ? MOST_PAUSE_WHEN_CROWDED_MS : MOST_PAUSE_MS;
-      const pauseMs = Math.min(most, Math.max(LEAST_PAUSE_MS, PAUSE_PER_MS * (performance.now() - askedAt)));
+      this.#isResting = mirror.isAtRest && diagnosis?.findings.length === 0 && !(mirror.isCrowded || this.#isUrgent);
+      const least = this.#isResting ? MOST_PAUSE_MS : LEAST_PAUSE_MS;
+      const pauseMs = Math.min(most, Math.max(least, PAUSE_PER_MS * (performance.now() - askedAt)));
       this.#pause = setTimeout(() => this.#resume(), pauseMs);
     });
   }
