@@ -1,11 +1,11 @@
 import { expect, type Page, test } from '@playwright/test';
-import { stepsSoFar } from './acts.ts';
+import { chooseInShareMenu, stepsSoFar } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { webService } from './free-play.ts';
 import { hold } from './hold.ts';
-import { apiServer, button } from './locators.ts';
+import { apiServer, button, node, plug, service } from './locators.ts';
 import { advance } from './time.ts';
-import { say } from './words.ts';
+import { like, say } from './words.ts';
 
 /** The markup of the diagram's boxes, once it has stopped changing. */
 async function pictureOf(page: Page): Promise<string> {
@@ -27,12 +27,16 @@ test('the HTML says what Orrery is before any script has arrived', { tag: '@long
   await expect(heading).toHaveCount(0);
 });
 
-test('the page is shown while the diagram is on its way, and offers its first step only with the diagram', {
+test('from a far server the page is shown before the diagram, and the diagram is fetched before the engine', {
   tag: '@long',
 }, async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   const { release } = await hold(page, /react-flow/);
+  const network = await page.context().newCDPSession(page);
+  await network.send('Network.enable');
+  const line = { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 };
+  await network.send('Network.emulateNetworkConditions', line);
   await page.goto('index.html', { waitUntil: 'commit' });
   const deploy = button(page, say('free-play.deploy'));
   await expect(deploy).toBeDisabled();
@@ -42,6 +46,44 @@ test('the page is shown while the diagram is on its way, and offers its first st
   const hub = page.locator('[data-id=apiserver] text').first();
   await expect(hub).toHaveCSS('font-family', /^"?Inter/);
   await expect(page.locator('[data-awaits-fonts]')).toHaveCount(0);
+});
+
+test('the shop is shown before its engine is there, and a click that comes early is kept', async ({ page }) => {
+  const { release } = await hold(page, /engine\.worker/);
+  await page.goto('index.html?shop');
+  await expect(service(page, 'shop', 3)).toBeVisible();
+  await plug(page, 'kind-worker3').click();
+  release();
+  await expect(node(page, 'kind-worker3', say('scene.node.noPower'))).toBeVisible();
+});
+
+test('the shop has a past, although its run was recorded', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?shop&paused');
+  await engineHasTakenOver(page);
+  await page.getByRole('slider', { name: say('timeline.scrubber') }).press('Home');
+  await expect(service(page, 'shop', 3)).toHaveCount(0);
+  await expect(node(page, 'kind-worker3', 'Ready')).toBeVisible();
+});
+
+test('a link to a long run shows its picture while the run is replayed', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('index.html?shop&paused');
+  await engineHasTakenOver(page);
+  await advance(page, 90);
+  await chooseInShareMenu(page, say('commands.copy-link'));
+  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  expect(link.length).toBeLessThan(10_000);
+
+  const other = await context.newPage();
+  const { release } = await hold(other, /engine\.worker/);
+  await other.goto(link);
+  const picture = other.locator('[data-link-picture]').getByRole('img');
+  await expect(picture).toContainText('kind-worker3');
+  release();
+  await expect(other.getByText(like('app.loadedExactly'))).toBeAttached();
+  await expect(picture).toHaveCount(0);
+  await expect(service(other, 'shop', 3)).toBeVisible();
 });
 
 test('without the recording the page waits for the engine', { tag: '@long' }, async ({ page }) => {

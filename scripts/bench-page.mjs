@@ -45,6 +45,7 @@ const FIGURES = {
   'page-cpu-requests-all': () => costOfRequests(pageInOwnBrowser, base, 'all'),
   'embeds-20': memoryOfEmbeds,
   'page-cpu-rest': (page) => usage(page, '?seed=1'),
+  'page-cpu-paused': (page) => usage(page, '?shop&paused&view=machines'),
   'page-cpu-1x': (page) => usage(page, '?seed=1&speed=1'),
 };
 /** Until a page that was opened has done all that opening it brings. */

@@ -33,18 +33,15 @@ export const timesOfStart = (browser, base) =>
     return times;
   });
 
-/** The whole browser's share of a core while the shop has customers, and then while it is paused. */
+/** The whole browser's share of a core while the shop has customers. */
 export const usageWithTraffic = (browser, base) =>
   sideBySide(base, '% of a core', async (home) => {
     const visitor = await newVisitor(browser);
     await visitor.goto(home + PAGES['free-play'].address);
     await visitor.waitForTimeout(SETTLING_MS);
     const playing = await usageOf(visitor, WATCHED_MS);
-    await visitor.getByRole('button', { name: 'Pause' }).click();
-    await visitor.waitForTimeout(3_000);
-    const paused = await usageOf(visitor, WATCHED_MS / 2);
     await visitor.close();
-    return { playing, paused };
+    return { playing };
   });
 
 /** How much of a processor core the whole browser uses in the time that follows, in percent. */

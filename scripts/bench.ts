@@ -164,6 +164,7 @@ const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-cpu-rest': { unit: '% of a core', target: 1 },
   'page-cpu-requests': { unit: '% more than without', target: 10 },
   'page-cpu-requests-all': { unit: '% more than without', target: 10 },
+  'page-cpu-paused': { unit: '% of a core', target: 1 },
   'page-cpu-1x': { unit: '% of a core', target: 15 },
 };
 const MEASURE = '--measure';

@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import { record } from '../worker/recorded/record.ts';
-import { RECORDED, RECORDED_SCRIPT } from '../worker/recorded/recording.ts';
+import { RECORDED_SCRIPT } from '../worker/recorded/recording.ts';
 import { StandIn } from './stand-in.ts';
 
 const first = record();
-const CREATE: ToWorker = { type: 'create', options: RECORDED, playing: true, speed: 'story' };
+const CREATE: ToWorker = { type: 'create', options: DEFAULT_CLUSTER, playing: true, speed: 'story' };
 
 beforeEach(() => void vi.stubGlobal(RECORDED_SCRIPT, first));
 afterEach(() => void vi.unstubAllGlobals());

@@ -5,7 +5,7 @@ import type { Query, QueryAnswers } from '../model/channel/query.ts';
 import type { CompareWith } from '../model/protocol/comparison.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import type { RunRecord } from '../model/runs/run.ts';
-import { CURRENT_VERSION } from '../model/versions/releases.ts';
+import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import type { History } from '../runs/history/history.ts';
 import { resumePointOf } from '../runs/saving/resume-point.ts';
 import { actsOf, runOf, wholeRunOf } from '../runs/saving/run-of.ts';
@@ -297,7 +297,7 @@ export class Host {
     const { longTasks, opening, shown } = this;
     if (!longTasks.isBusy && !opening.isLoading) return;
     // This may miss a part, so it comes before anything has changed.
-    const fallback = shown.history ? undefined : createCluster({ seed: 1, version: CURRENT_VERSION });
+    const fallback = shown.history ? undefined : createCluster(DEFAULT_CLUSTER);
     this.post({ type: 'making' });
     longTasks.end(() =>
       fallback ? this.begin(opening.historyOf(fallback), { playing: true, speed: 'story' }) : this.show(),

@@ -3,7 +3,7 @@ import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { FromWorker } from '../model/channel/messages.ts';
 import type { Expected, Speed, Start } from '../model/protocol/playback.ts';
 import type { Run, RunRecord } from '../model/runs/run.ts';
-import { isSameStart } from '../model/runs/same-start.ts';
+import { isSameStart } from '../model/runs/run-start.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
 import { type Earlier, History } from '../runs/history/history.ts';
 import { Loading } from '../runs/saving/loading.ts';

@@ -1,7 +1,7 @@
 /** The two ways to a new run that is small enough to be made at once. Both give the same run. */
 import { continueRecording, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import type { RunRecord } from '../model/runs/run.ts';
-import type { RunStart } from '../model/runs/same-start.ts';
+import type { RunStart } from '../model/runs/run-start.ts';
 import type { Earlier, History } from '../runs/history/history.ts';
 import { recordOf } from './frames/recorder.ts';
 import { type ClusterOrder, openShop } from './making.ts';

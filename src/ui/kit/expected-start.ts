@@ -1,7 +1,7 @@
 /** What a page will ask of the engine first, as far as src/boot.ts can tell before the page's own scripts have arrived. */
 import type { Expected } from '../../model/protocol/playback.ts';
+import { DEFAULT_CLUSTER } from '../../model/runs/run-start.ts';
 import type { ClusterOptions } from '../../model/state/options.ts';
-import { CURRENT_VERSION } from '../../model/versions/releases.ts';
 import { stored } from './stored.ts';
 
 /** This key is stored for a reader who begins with Learn. Their free play begins with the shop, and not with an empty cluster. */
@@ -21,7 +21,7 @@ export function expectedOfFullPage(hasShop: boolean): Expected | undefined {
   const asked = new URLSearchParams(askedOfFullPage());
   if (asked.has('engine')) return undefined;
   const isDefault = [...asked].every((option) => HARMLESS.test(option.join('=')));
-  return { ...(isDefault && { options: { seed: 1, version: CURRENT_VERSION }, hasShop }), parts: [] };
+  return { ...(isDefault && { options: DEFAULT_CLUSTER, hasShop }), parts: [] };
 }
 
 /** Each attempt at a lesson that varies is a different one. */

@@ -1,5 +1,6 @@
 import type { LoadedEvent } from '../../model/channel/source.ts';
 import type { HistoryView } from '../../model/protocol/playback.ts';
+import type { Drawing } from '../../scene/figure/drawing.ts';
 
 export interface Past {
   readonly view: HistoryView | undefined;
@@ -8,6 +9,8 @@ export interface Past {
   /** How far a run is loaded, 0 to 1. */
   readonly loading: number | undefined;
   readonly loaded: LoadedEvent | undefined;
+  /** What the link of the run that is being loaded says it looks like. */
+  readonly picture?: Drawing | undefined;
 }
 
 export const NO_PAST: Past = {

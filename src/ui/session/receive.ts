@@ -30,7 +30,7 @@ export function receive(session: Session, event: SourceEvent): void {
       past.setState({ loading: event.done });
       break;
     case 'loaded':
-      past.setState({ loading: undefined, loaded: event });
+      past.setState({ loading: undefined, loaded: event, picture: undefined });
       break;
     case 'crashed':
       // The reader gets a sentence; whoever fixes the model looks here.

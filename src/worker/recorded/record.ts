@@ -5,11 +5,10 @@
  */
 import { loadAllParts } from '../../engine/parts.ts';
 import type { FrameMessage, FromWorker } from '../../model/channel/messages.ts';
-import type { RunStart } from '../../model/runs/same-start.ts';
+import { DEFAULT_CLUSTER, type RunStart } from '../../model/runs/run-start.ts';
 import { History } from '../../runs/history/history.ts';
 import { Host } from '../host.ts';
 import { playedRun } from '../small-runs.ts';
-import { RECORDED } from './recording.ts';
 import type { RecordedRun } from './runs.ts';
 
 /** Half of a new cluster's objects, and none of them is drawn. */
@@ -31,7 +30,7 @@ export function record(hasShop = false): FrameMessage {
   loadAllParts();
   const said: FromWorker[] = [];
   const host = new Host((message) => said.push(message), { now: () => 0, after: () => {} });
-  host.receive({ type: 'create', options: RECORDED, hasShop, speed: 'story', playing: true });
+  host.receive({ type: 'create', options: DEFAULT_CLUSTER, hasShop, speed: 'story', playing: true });
   const first = said.find((message) => message.type === 'frame');
   if (first === undefined) throw new Error('The worker shows no default cluster.');
   const { record: _, frame, ...rest } = first;

@@ -1,9 +1,4 @@
-import type { ClusterOptions } from '../../model/cluster.ts';
-import { isSameStart, type RunStart } from '../../model/runs/same-start.ts';
-import { CURRENT_VERSION } from '../../model/versions/releases.ts';
-
-/** The cluster that the full page shows when its address asks for nothing else. */
-export const RECORDED: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
+import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/run-start.ts';
 
 /**
  * The scripts with what the engine said during the build (scripts/recorded-start.ts): the first frame of that cluster, the
@@ -15,7 +10,7 @@ export const RECORDED_VISIT_SCRIPT = 'recorded-visit';
 
 /** The script with the first frame of a run, if the build has recorded it. */
 export function recordingOf({ options, hasShop }: RunStart): string | undefined {
-  if (!isSameStart({ options }, { options: RECORDED })) return undefined;
+  if (!isSameStart({ options }, { options: DEFAULT_CLUSTER })) return undefined;
   return hasShop ? RECORDED_SHOP_SCRIPT : RECORDED_SCRIPT;
 }
 

@@ -1,14 +1,13 @@
 /** The runs with which most pages begin are played during the build, and each is a script beside the engine's. */
 import type { Position, Snapshot } from '../../engine/cluster.ts';
 import type { RunInput, RunRecord } from '../../model/runs/run.ts';
-import { isSameStart, type RunStart } from '../../model/runs/same-start.ts';
-import { RECORDED } from './recording.ts';
+import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/run-start.ts';
 
 /** Free play and the scenarios have the default cluster, and most lessons that do not vary have two workers. */
 export const RECORDED_STARTS: readonly RunStart[] = [
-  { options: RECORDED },
-  { options: RECORDED, hasShop: true },
-  { options: { ...RECORDED, workers: 2 } },
+  { options: DEFAULT_CLUSTER },
+  { options: DEFAULT_CLUSTER, hasShop: true },
+  { options: { ...DEFAULT_CLUSTER, workers: 2 } },
 ];
 
 export interface RecordedRun {

@@ -54,8 +54,9 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 
 /** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
 export async function openMoment(session: Session, text: string): Promise<void> {
-  const moment = readMoment(text);
+  const { picture, ...moment } = readMoment(text);
   if (sharing(session).isLive && !mayShare(moment)) throw new Error(RUNS.keptPrivate);
+  session.past.setState({ picture });
   const { telling, lesson } = moment.sight;
   const openLesson = lesson === undefined ? undefined : await lessonSupport()?.fetchSaved(session, moment.sight);
   if (telling !== undefined) tell(session, telling);

@@ -3,6 +3,7 @@ import type { Run } from '../../../model/runs/run.ts';
 import type { Selection } from '../../../model/state/selection.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
 import { readRun } from '../../../runs/file/run-file.ts';
+import type { Drawing } from '../../../scene/figure/drawing.ts';
 import { has, type Shape } from '../../kit/has-shape.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { SavedGuide } from '../../session/guide.ts';
@@ -21,15 +22,18 @@ export interface Sight extends SavedGuide {
   readonly camera?: Camera;
 }
 
-/** A saved run with one more field, which versions that do not know it pass over. */
+/** A saved run with further fields, which versions that do not know them pass over. */
 export interface Moment extends Run {
   readonly sight: Sight;
+  /** What the stage showed. Only links to long runs have it, and whoever paints it lets only plain shapes through. */
+  readonly picture?: Drawing | undefined;
 }
 
 /** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
 export function readMoment(text: string): Moment {
   const run = readRun(text);
-  const { telling, selection, view, layers, rows, camera, lesson, detour } = Object(JSON.parse(text).sight);
+  const { sight: given, picture } = JSON.parse(text);
+  const { telling, selection, view, layers, rows, camera, lesson, detour } = Object(given);
   const sight: Sight = {
     ...(TELLINGS.includes(telling) && { telling }),
     ...(SELECTIONS.has(selection?.type) && has(selection, SELECTIONS.get(selection.type)) && { selection }),
@@ -40,7 +44,7 @@ export function readMoment(text: string): Moment {
     ...(lesson !== undefined && { lesson }),
     ...(detour !== undefined && { detour }),
   };
-  return { ...run, sight };
+  return { ...run, sight, ...(Array.isArray(picture?.groups) && { picture }) };
 }
 
 const SELECTIONS = new Map<string, Shape>([

@@ -38,7 +38,13 @@ export async function saveRun(session: Session): Promise<void> {
 
 /** An address that replays the run up to what is shown. */
 export async function linkOfRun(session: Session): Promise<string> {
-  return `${location.origin}${location.pathname}${await (await moments()).fragmentOf(await runToShare(session))}`;
+  const run = await runToShare(session);
+  const [{ fragmentOf }, { pictureForLink }] = await Promise.all([moments(), import('./link-picture.ts')]);
+  // A run that fits into a link only without its picture goes without.
+  const fragment = await fragmentOf({ ...run, picture: await pictureForLink(session, run) }).catch(() =>
+    fragmentOf(run),
+  );
+  return `${location.origin}${location.pathname}${fragment}`;
 }
 
 /** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */
@@ -88,6 +94,7 @@ async function load(session: Session, name: string, read: () => Promise<string>)
   try {
     await (await moments()).openMoment(session, await read());
   } catch (error) {
-    session.past.setState({ loading: undefined, loaded: { type: 'loaded', name, error: (error as Error).message } });
+    const loaded = { type: 'loaded', name, error: (error as Error).message } as const;
+    session.past.setState({ loading: undefined, loaded, picture: undefined });
   }
 }

@@ -21,7 +21,7 @@ import { useSession } from '../../session/context.ts';
 import { guideStore, supportLessons } from '../../session/guide.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
+import { useComparison, useDrawnView, usePast, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
 import { BottomBar } from './bars/BottomBar.tsx';
 import { TopBar, WIDE_BAR } from './bars/TopBar.tsx';
@@ -42,6 +42,7 @@ const Presenter = lazy(() => import('./presenter/Presenter.tsx'));
 const DrawingBar = lazy(() => import('../../features/faults/DrawingBar.tsx'));
 const ContextMenu = lazy(() => import('./ContextMenu.tsx'));
 const Furniture = lazy(() => import('../learn/step/Furniture.tsx'));
+const LinkPicture = lazy(() => import('./parts/LinkPicture.tsx'));
 const Compare = lazy(() => import('../../features/compare/Compare.tsx'));
 
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
@@ -237,6 +238,7 @@ function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
   const hasBreadcrumb = !useMedia(WIDE_BAR);
   const menu = useSelectionMenu();
+  const picture = usePast((state) => state.picture);
   return (
     <Late resetKey={isComparing}>
       {isComparing ? (
@@ -249,6 +251,7 @@ function Stage() {
           renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}
         />
       )}
+      <Boundary isFloating>{picture && <LinkPicture drawing={picture} />}</Boundary>
     </Late>
   );
 }

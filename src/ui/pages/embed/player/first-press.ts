@@ -2,11 +2,11 @@ import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { select } from '../../../session/view.ts';
 import { when } from '../../../session/when.ts';
+import { sceneNow } from '../../../stage/scene-now.ts';
 import { guidanceAt, isExercise } from '../guidance.ts';
 import { STILL_SIZES } from '../picture.ts';
 import type { Director } from './director.ts';
 import { isStory, showingStore } from './show.ts';
-import { sceneNow } from './still.ts';
 import { touch } from './touch.ts';
 
 /** Repeats a press on the still picture in the live one. Where that has no such part, the story plays instead. */

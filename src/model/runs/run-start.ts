@@ -1,4 +1,8 @@
 import type { ClusterOptions } from '../state/options.ts';
+import { CURRENT_VERSION } from '../versions/releases.ts';
+
+/** The cluster that the full page shows when its address asks for nothing else. */
+export const DEFAULT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 
 export interface RunStart {
   readonly options: ClusterOptions;

@@ -1,0 +1,14 @@
+import { viewFor } from '../../model/view-addresses.ts';
+import { askedScene } from '../../scene/kit/answered.ts';
+import type { Size } from '../../scene/kit/geometry.ts';
+import type { Scene } from '../../scene/kit/scene.ts';
+import { loadView } from '../../scene/views.ts';
+import type { Session } from '../session/session.ts';
+
+/** The open view as it is drawn now in a room of that size. */
+export async function sceneNow({ mirror, source, story, view, direction }: Session, size: Size): Promise<Scene> {
+  const { address, choices, guided } = view.getState();
+  const focus = { hasControls: false, step: story.getState().beat, only: direction.getState().only, choices, guided };
+  const drawn = viewFor(address, mirror);
+  return askedScene((query) => source.query(query), await loadView(drawn), mirror, focus, size);
+}
