@@ -13,8 +13,9 @@ async function pictureOf(page: Page): Promise<string> {
   return page.locator('.react-flow__nodes').innerHTML();
 }
 
-/** Resolves when the engine has answered: the page then loads the code that keeps its run. */
-const engineHasTakenOver = (page: Page): Promise<unknown> => page.waitForRequest(/assets\/keep-/);
+/** Resolves when the engine has answered: the page then loads the code that shows the cluster's health. */
+const engineHasTakenOver = (page: Page): Promise<unknown> =>
+  page.waitForFunction(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/Status-')));
 
 test('the HTML says what Orrery is before any script has arrived', { tag: '@long' }, async ({ page }) => {
   const { release } = await hold(page, /\.js$/);
