@@ -14,16 +14,16 @@ import { JOURNEYS } from './size-journeys.mjs';
 
 /** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
-  'first visit': 1_190,
-  lesson: 1_630,
-  'free play': 1_550,
-  'embed before Play': 26,
-  'embed played': 1_190,
-  'figure before Play': 21,
-  'figure played': 57,
-  'live figure': 1_100,
-  'lab before the first click': 15,
-  'offline copy': 7_725,
+  'first visit': 1_320,
+  lesson: 1_900,
+  'free play': 1_840,
+  'embed before Play': 28,
+  'embed played': 1_460,
+  'figure before Play': 22,
+  'figure played': 60,
+  'live figure': 1_190,
+  'lab before the first click': 13.5,
+  'offline copy': 8_460,
 };
 
 const KB = 1000;

@@ -147,7 +147,10 @@ export function resumeCluster(snapshot: PackedSnapshot, last?: Choice, saved?: S
   return cluster;
 }
 
-/** A page's cluster from what `recording` has given of one with these options. */
+/** The cluster with its past, for `continueRecording` in the same build. */
+export const takeRecording = (cluster: SimulatedCluster): PackedSnapshot => cluster.recording();
+
+/** A page's cluster from the recording of one with these options. */
 export const continueRecording = (recording: PackedSnapshot, options: ClusterOptions): SimulatedCluster =>
   forPage(stateOfRecording(recording, options));
 

@@ -29,6 +29,8 @@ const IDLE_LIVE_MS = 60_000;
 let worker: Worker | undefined;
 let idle: ReturnType<typeof setTimeout> | undefined;
 let keptUntil = 0;
+/** The texts of the figures that have been played live. */
+const played = new Set<string>();
 let queue: Promise<unknown> = Promise.resolve();
 
 function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
@@ -47,6 +49,12 @@ function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
 function endWorker(): void {
   worker?.terminate();
   worker = undefined;
+}
+
+/** A browser is slow to free what a worker has used for other live figures, unless the worker ends. */
+function beginAfresh(text: string): void {
+  if (played.size > 0 && !played.has(text)) endWorker();
+  played.add(text);
 }
 
 async function anywhere(job: Job): Promise<FromFigureWorker> {
@@ -71,6 +79,7 @@ export function ask<Want extends keyof Results>(
   const answer = queue.then(async () => {
     if (!isWanted()) return undefined;
     clearTimeout(idle);
+    if (job.order) beginAfresh(job.text);
     const reply = await anywhere(job);
     const isInUse = job.value !== undefined || Boolean(job.moves?.length);
     if (job.order) keptUntil = performance.now() + IDLE_LIVE_MS;

@@ -23,7 +23,7 @@ export interface KeptLog {
   readonly newest: number;
 }
 
-/** The log as plain data. */
+/** The log as plain data. @internal */
 export interface LogDump {
   readonly news: readonly Message[];
   readonly roots: readonly Message[];
@@ -133,13 +133,14 @@ export class MessageLog {
     return copy;
   }
 
-  /** Of the periodic messages it has only those that a chain of causes can reach, also from the messages that are `due`. */
+  /** Of the periodic messages it has only those that a chain of causes can reach, also from the messages that are `due`. @internal */
   dump(due: readonly Message[]): LogDump {
     const copy = MessageLog.of(this.keep(Number.POSITIVE_INFINITY));
     for (const message of due) if (message.periodic) copy.keepRoots(message);
     return { news: [...this.from(0)], roots: [...copy.roots.values()], also: [...this.also], acts: this.acts };
   }
 
+  /** @internal */
   static load({ news, roots, also, acts }: LogDump): MessageLog {
     const log = new MessageLog();
     for (let at = 0; at < news.length; at += CHUNK) log.chunks.push({ news: news.slice(at, at + CHUNK) });

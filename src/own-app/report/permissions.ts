@@ -186,6 +186,7 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
     return accounts.length === 0 ? TEXT.verdict.unchecked : ofRoles;
   };
   const answer: Answer = {
+    gist: leadsWithNode ? TEXT.gist.privileged(privileged.length) : undefined,
     tone:
       !isMild || isAlwaysPrivileged
         ? 'bad'

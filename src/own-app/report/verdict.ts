@@ -84,6 +84,7 @@ function answerTo(report: DrillReport, kind: FailureKind, say: Namer): Answer {
   );
   return {
     tone: answer.tone === 'good' && !isMeasured({ ...report, rows }, say) ? 'unknown' : answer.tone,
+    gist: TEXT.harmful({ count: rows.filter(isHarmful).length, all: rows.length }),
     lead: answer.lead,
     rest: [
       ...answer.rest,

@@ -48,6 +48,8 @@ export const when = (isSo: unknown, sentence: () => string): string[] => (isSo ?
 /** The short answer to one question. With `unknown`, nothing bad was found, but not everything could be checked. */
 export interface Answer {
   readonly tone: 'bad' | 'warn' | 'unknown' | 'good';
+  /** The answer in a few words, where `lead` is too long to take in at a glance. Only the JSON report has it. */
+  readonly gist?: string;
   /** Without a full stop. */
   readonly lead: string;
   /** The failure whose run shows what `lead` says. */

@@ -111,7 +111,7 @@ export const CLUSTER = fields('The cluster to begin with. The default has one co
   kubeProxy: { type: 'boolean', description: 'False: Services do not work until kube-proxy is installed.' },
   lenient: {
     type: 'boolean',
-    description: 'True: invented tags are pulled, and pods start as readily as until c8ab79a5.',
+    description: 'True: invented tags are pulled, and pods start under the looser rules of version 0.1.0.',
   },
   bare: { type: 'boolean', description: 'True: machines on which nobody has run kubeadm yet.' },
   machines: list('Machines, one by one.', { ...map('A machine.', true), required: ['name', 'role'] }),

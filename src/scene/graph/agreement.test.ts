@@ -132,6 +132,6 @@ it('names what an import has left out, in the picture and in Mermaid', () => {
     APPS.map((one) => ({ ...one, metadata: { ...one.metadata, annotations } })),
     1440,
   );
-  expect(diagram.mermaid).toContain('left out: a, b, c, d, e and 2 more.');
+  expect(diagram.mermaid).toContain('not drawn: a, b, c, d, e and 2 more.');
   expect(JSON.stringify(diagram.boxes.find(({ id }) => id === 'legend'))).toContain('Left out of the import');
 });

@@ -3,6 +3,7 @@
  * that a near server has started early continues a recorded run instead of booting. docs/contributors/decisions.md says
  * what else was tried.
  */
+import { takeRecording } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { FrameMessage, FromWorker } from '../../model/channel/messages.ts';
 import { DEFAULT_CLUSTER, type RunStart } from '../../model/runs/run-start.ts';
@@ -22,7 +23,7 @@ export function recordRun(start: RunStart): RecordedRun {
     return new History(cluster, () => 0);
   });
   const inputs = history.script.inputs.map(({ at, after, input }) => ({ at, after, input }));
-  return { cluster: history.cluster.recording(), beginning, inputs, record };
+  return { cluster: takeRecording(history.cluster), beginning, inputs, record };
 }
 
 /** The first frame of the default cluster, without its past and the objects that no diagram shows. */

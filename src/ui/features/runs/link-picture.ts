@@ -1,8 +1,8 @@
 /** The picture that a link to a long run carries, so that its reader sees something while the run is replayed. */
 import type { Run } from '../../../model/runs/run.ts';
 import { type Drawing, stillDrawingOf } from '../../../scene/figure/drawing.ts';
+import { sceneNow } from '../../session/scene-now.ts';
 import type { Session } from '../../session/session.ts';
-import { sceneNow } from '../../stage/scene-now.ts';
 
 /** A shorter run is replayed before its picture could be looked at. */
 const LONG_RUN_MS = 120_000;

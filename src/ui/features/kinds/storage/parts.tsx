@@ -14,7 +14,6 @@ import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import { placeOf } from '../../../session/volumes.ts';
 import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../panel/parts.tsx';
-import type { SectionProps } from '../kind.ts';
 import { TEXT } from './text.ts';
 
 /** All objects of a kind, as the mirror has them now. */
@@ -30,7 +29,7 @@ const TONES: Readonly<Record<string, Tone>> = {
 };
 
 /** The status of a claim or a volume, as kubectl words it. */
-export function Phase({ object }: SectionProps<PersistentVolume | PersistentVolumeClaim>) {
+export function Phase({ object }: { readonly object: PersistentVolume | PersistentVolumeClaim }) {
   const phase = object.metadata.deletionTimestamp ? 'Terminating' : (object.status?.phase ?? '');
   return <Badge tone={TONES[phase]}>{phase}</Badge>;
 }

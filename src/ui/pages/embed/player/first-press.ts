@@ -1,8 +1,8 @@
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
+import { sceneNow } from '../../../session/scene-now.ts';
 import type { Session } from '../../../session/session.ts';
 import { select } from '../../../session/view.ts';
 import { when } from '../../../session/when.ts';
-import { sceneNow } from '../../../stage/scene-now.ts';
 import { guidanceAt, isExercise } from '../guidance.ts';
 import { STILL_SIZES } from '../picture.ts';
 import type { Director } from './director.ts';

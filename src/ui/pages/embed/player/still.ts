@@ -1,8 +1,8 @@
 /** The picture that stands in for a player. */
 
 import type { Size } from '../../../../scene/kit/geometry.ts';
+import { sceneNow } from '../../../session/scene-now.ts';
 import type { Session } from '../../../session/session.ts';
-import { sceneNow } from '../../../stage/scene-now.ts';
 import { STILL_SIZES, type Still } from '../picture.ts';
 import { pictureNow } from './events.ts';
 import { touchableDrawingOf } from './still-drawing.ts';

@@ -3,7 +3,7 @@ import { askedScene } from '../../scene/kit/answered.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
-import type { Session } from '../session/session.ts';
+import type { Session } from './session.ts';
 
 /** The open view as it is drawn now in a room of that size. */
 export async function sceneNow({ mirror, source, story, view, direction }: Session, size: Size): Promise<Scene> {
