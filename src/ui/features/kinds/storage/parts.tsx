@@ -28,8 +28,13 @@ const TONES: Readonly<Record<string, Tone>> = {
   Failed: 'bad',
 };
 
+interface PhaseProps {
+  readonly of: string;
+  readonly object: PersistentVolume | PersistentVolumeClaim;
+}
+
 /** The status of a claim or a volume, as kubectl words it. */
-export function Phase({ object }: { readonly object: PersistentVolume | PersistentVolumeClaim }) {
+export function Phase({ object }: PhaseProps) {
   const phase = object.metadata.deletionTimestamp ? 'Terminating' : (object.status?.phase ?? '');
   return <Badge tone={TONES[phase]}>{phase}</Badge>;
 }
