@@ -58,6 +58,25 @@ test('the shop is shown before its engine is there, and a click that comes early
   await expect(node(page, 'kind-worker3', say('scene.node.noPower'))).toBeVisible();
 });
 
+test('a script that an early engine misses is reported, and can be fetched again', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
+  const part = /version-1-\d+\.worker/;
+  await context.route(part, (route) => route.abort());
+  const missed = context.waitForEvent('requestfailed');
+  const { release } = await hold(page, /full-page-.*\.js/);
+  await page.goto('index.html?shop&paused', { waitUntil: 'commit' });
+  await missed;
+  release();
+  const retry = button(page, say('failures.retry')).last();
+  await expect(retry).toBeVisible();
+  await context.unroute(part);
+  await retry.click();
+  await engineHasTakenOver(page);
+  await expect(service(page, 'shop', 3)).toBeVisible();
+});
+
 test('the shop has a past, although its run was recorded', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?shop&paused');
   await engineHasTakenOver(page);

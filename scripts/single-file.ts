@@ -15,7 +15,10 @@ const BINARY: Readonly<Record<string, string>> = { '.woff2': 'font/woff2', '.gif
 
 /** It holds whatever the browser keeps of the site for offline use, so a new page or part needs no entry here. */
 export async function writeSingleFile(outDir: string): Promise<void> {
-  const paths = filesForOffline(outDir).sort();
+  // The engine can do without the recorded runs, which would make the file larger and slower to open.
+  const paths = filesForOffline(outDir)
+    .filter((path) => !path.includes('recorded-run'))
+    .sort();
   const read = (path: string): string => {
     const bytes = readFileSync(join(outDir, path));
     const type = BINARY[posix.extname(path)];

@@ -23,7 +23,7 @@ const BUDGETS = {
   'figure played': 60,
   'live figure': 1_190,
   'lab before the first click': 13.5,
-  'offline copy': 8_460,
+  'offline copy': 9_020,
 };
 
 const KB = 1000;

@@ -16,10 +16,11 @@ const ofVisit = dataset.visit !== undefined && isFirstVisit() ? dataset.visit.sp
 // The page's own links work before its scripts have arrived.
 if (ofVisit) keepTourInHistory(history.state?.tour);
 const isFullPage = dataset.recording !== undefined && !ofVisit;
-const hasShop = isFullPage && asksForShop() && workToResume() === undefined;
+const isResumed = workToResume() !== undefined;
+const hasShop = isFullPage && asksForShop() && !isResumed;
 const recording = ofVisit ? dataset.visitRecording : dataset[hasShop ? 'shopRecording' : 'recording'];
 
-const expected = isFullPage ? expectedOfFullPage(hasShop) : expectedOfLessonPage();
+const expected = isFullPage ? expectedOfFullPage(hasShop) : expectedOfLessonPage(isResumed);
 if (expected && dataset.engine && isServerNear()) startEngineEarly(new URL(dataset.engine, src).href, expected);
 
 const modules = ofVisit?.filter((file) => file.endsWith('.js')) ?? dataset.main?.split(' ') ?? [];

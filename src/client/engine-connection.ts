@@ -73,9 +73,11 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
 
 function inWorker(addressOf: () => string): Way {
   return (hear, fail) => {
-    const worker = takeEarlyEngine() ?? new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
+    const early = takeEarlyEngine();
+    const worker = early?.worker ?? new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
     const join = joinPieces(hear);
     worker.onmessage = (event: MessageEvent<Piece>) => join(event.data);
+    queueMicrotask(() => early?.said.forEach(join));
     // What goes wrong once it speaks, it says itself.
     worker.onerror = (event) => fail(event.message || 'the worker could not be started');
     return { post: (message) => worker.postMessage(message), close: () => worker.terminate() };

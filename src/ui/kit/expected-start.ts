@@ -40,11 +40,11 @@ export const optionsOfLesson = ({ cluster, vary }: LessonStart, drawn: number, s
 
 export const isStopInAddress = (): boolean => /^#\d+$/.test(location.hash);
 
-/** Undefined unless the address opens a stop of the page's lesson. */
-export function expectedOfLessonPage(): Expected | undefined {
+/** Undefined unless the address opens a stop of the page's lesson. Work that is resumed brings its own cluster. */
+export function expectedOfLessonPage(isResumed: boolean): Expected | undefined {
   const data = document.getElementById('page-data')?.textContent;
   const lesson: LessonStart | undefined = data && isStopInAddress() ? JSON.parse(data).lesson : undefined;
-  const isAsWritten = !/[?&](seed|version)=/.test(location.search);
+  const isAsWritten = !isResumed && !/[?&](seed|version)=/.test(location.search);
   return (
     lesson && { ...(isAsWritten && { options: optionsOfLesson(lesson, newSeed()) }), parts: ['lessons', 'terminal'] }
   );
