@@ -37,7 +37,11 @@ keepProgress();
 addEventListener('pageshow', keepProgress);
 
 keepStateOnTakeOver(root);
-// If the player does not arrive, the page asks for it again and says so.
-const player = data.lesson && isStopInAddress() ? loadPlaying().catch(() => {}) : undefined;
-if (player) void player.then(() => renderPage(root, <Learn data={data} />));
-else renderPage(root, <Learn data={data} />);
+/** A player that takes longer is late or missing, and the page itself then says so. */
+const PLAYER_WITHIN_MS = 1_000;
+
+const render = (): void => renderPage(root, <Learn data={data} />);
+if (data.lesson && isStopInAddress()) {
+  const late = new Promise((resolve) => setTimeout(resolve, PLAYER_WITHIN_MS));
+  void Promise.race([loadPlaying(), late]).then(render, render);
+} else render();

@@ -98,7 +98,7 @@ it('names a workload that the requests alone take down, and blames no failure fo
   });
   expect(report.worst).toMatchObject({ lost: 0, down: [] });
   expect(warningsOf(report.survey, report.say)[0]).toMatch(
-    /^`cart` fails under the drill’s requests alone.*`2m`.*assumed.*--rate/,
+    /^`cart` fails under the drill’s requests alone.*`2m`.*assumption.*--rate/,
   );
 });
 

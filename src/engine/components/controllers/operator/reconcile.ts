@@ -269,5 +269,7 @@ function failing(own: Operator, key: string, parent: string, problem: OperatorPr
 }
 
 function remember(own: Operator, key: string, more: Partial<Memory>): void {
-  own.parents.set(key, { ...(own.parents.get(key) as Memory), ...more });
+  // A snapshot leaves out what is undefined, so only a fixed order gives its copy the same digest.
+  const { uid, written, wanted, streak, problem, forDisplay } = { ...(own.parents.get(key) as Memory), ...more };
+  own.parents.set(key, { uid, written, wanted, streak, problem, forDisplay });
 }
