@@ -68,7 +68,7 @@ describe.each(RECORDED_STARTS)('a run that starts with %j', ({ options: recorded
 
 it('makes the cluster that is asked for, if another one was expected', () => {
   serveRecordings();
-  const [expected] = RECORDED_STARTS;
+  const expected = RECORDED_STARTS[0]!;
   const create = { type: 'create', options: { ...expected.options, seed: 2 }, playing: false, speed: 1 } as const;
   expect(heardAfter([{ type: 'expect', ...expected, parts: [] }, create])).toEqual(heardAfter([create]));
 });
