@@ -16,12 +16,6 @@ async function lose(page: Page, files: string | RegExp): Promise<() => Promise<v
   return () => page.context().unroute(files);
 }
 
-/** Waits until the page has stopped asking for scripts, so that only what is used next can be missing. */
-async function untilLoaded(page: Page): Promise<void> {
-  const count = (): Promise<number> => page.evaluate(() => performance.getEntriesByType('resource').length);
-  for (let before = -1; before !== (await count()); await page.waitForTimeout(2_000)) before = await count();
-}
-
 /** Makes a browser function throw that the diagram and the terminal use, while `globalThis.isBroken` is true. */
 function breakResizeObserver(): void {
   const { observe } = ResizeObserver.prototype;
@@ -40,7 +34,6 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   page.on('pageerror', (error) => errors.push(error));
   await page.goto('index.html?seed=1');
   await deployWeb(page);
-  await untilLoaded(page);
   let restore = await lose(page, '**/assets/*');
   await page.keyboard.press('n');
   await expect(failure(page)).toContainText(say('failures.notLoaded'));
@@ -79,7 +72,6 @@ test('after a new deployment the page offers a reload, which brings the run back
   await asReturning(page);
   await page.goto(host.url);
   await deployWeb(page);
-  await untilLoaded(page);
   deploy(folder, 'b');
   await page.keyboard.press('n');
   await Promise.all([page.waitForEvent('load'), button(page, say('failures.reload')).click()]);
