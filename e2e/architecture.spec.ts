@@ -6,7 +6,9 @@ import { say } from './words.ts';
 
 const plain = (sentence: string) => sentence.replace(/\*\*|`/g, '');
 
-test('a part of the architecture is chosen, watched, stopped and followed to its chapter', async ({ page }) => {
+test('a part of the architecture is chosen, watched, stopped and followed to its chapter', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('index.html?tour');
   await page.getByRole('link', { name: say('visit.architecture') }).click();

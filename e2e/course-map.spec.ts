@@ -6,7 +6,9 @@ import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-test('the first pod fills its outline, and its close-up leads to the map and back', async ({ page }) => {
+test('the first pod fills its outline, and its close-up leads to the map and back', { tag: '@long' }, async ({
+  page,
+}) => {
   const outline = page.locator('[data-id="target/Pod/default/shop"]');
   const stage = page.locator('[data-view]');
   await page.goto('learn/first-pod.html#1');

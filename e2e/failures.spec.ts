@@ -16,6 +16,12 @@ async function lose(page: Page, files: string | RegExp): Promise<() => Promise<v
   return () => page.context().unroute(files);
 }
 
+/** Waits for the suggestion that follows the story too, because its script is the last to arrive. */
+async function deployAndRest(page: Page): Promise<void> {
+  await deployWeb(page);
+  await expect(button(page, say('free-play.suggestions'))).toBeVisible();
+}
+
 /** Makes a browser function throw that the diagram and the terminal use, while `globalThis.isBroken` is true. */
 function breakResizeObserver(): void {
   const { observe } = ResizeObserver.prototype;
@@ -33,7 +39,7 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto('index.html?seed=1');
-  await deployWeb(page);
+  await deployAndRest(page);
   let restore = await lose(page, '**/assets/*');
   await page.keyboard.press('n');
   await expect(failure(page)).toContainText(say('failures.notLoaded'));
@@ -71,7 +77,7 @@ test('after a new deployment the page offers a reload, which brings the run back
   const host = await someHost('/', { folder });
   await asReturning(page);
   await page.goto(host.url);
-  await deployWeb(page);
+  await deployAndRest(page);
   deploy(folder, 'b');
   await page.keyboard.press('n');
   await Promise.all([page.waitForEvent('load'), button(page, say('failures.reload')).click()]);

@@ -14,7 +14,10 @@ async function expectVersion(page: Page, version: string): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-test('a new cluster runs 1.36, and another version is loaded once it is chosen', async ({ page, context }) => {
+test('a new cluster runs 1.36, and another version is loaded once it is chosen', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
   const fetched: string[] = [];
   context.on('request', (request) => fetched.push(request.url()));
   await page.goto('index.html?workers=1&paused');

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { everyThirdInCi } from '../engine/testing/effort.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { Host } from './host.ts';
 import { recordRun } from './recorded/record.ts';
@@ -47,7 +48,7 @@ function heardAfter(first: readonly ToWorker[]) {
   return JSON.parse(JSON.stringify(said.filter(({ type }) => type !== 'history')));
 }
 
-describe.each(RECORDED_STARTS)('a run that starts with %j', ({ options: recorded, hasShop }) => {
+describe.each(everyThirdInCi(RECORDED_STARTS))('a run that starts with %j', ({ options: recorded, hasShop }) => {
   const options = Object.fromEntries(Object.entries(recorded).reverse());
   const create = { type: 'create', options, hasShop, playing: false, speed: 1 } as const;
   const expectation = { type: 'expect', options, hasShop, parts: [] } as const;
