@@ -29,8 +29,6 @@ const IDLE_LIVE_MS = 60_000;
 let worker: Worker | undefined;
 let idle: ReturnType<typeof setTimeout> | undefined;
 let keptUntil = 0;
-/** The texts of the figures that have been played live. */
-const played = new Set<string>();
 let queue: Promise<unknown> = Promise.resolve();
 
 function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
@@ -52,9 +50,8 @@ function endWorker(): void {
 }
 
 /** A browser is slow to free what a worker has used for other live figures, unless the worker ends. */
-function beginAfresh(text: string): void {
-  if (played.size > 0 && !played.has(text)) endWorker();
-  played.add(text);
+export function renewWorker(): void {
+  queue = queue.then(endWorker);
 }
 
 async function anywhere(job: Job): Promise<FromFigureWorker> {
@@ -79,7 +76,6 @@ export function ask<Want extends keyof Results>(
   const answer = queue.then(async () => {
     if (!isWanted()) return undefined;
     clearTimeout(idle);
-    if (job.order) beginAfresh(job.text);
     const reply = await anywhere(job);
     const isInUse = job.value !== undefined || Boolean(job.moves?.length);
     if (job.order) keptUntil = performance.now() + IDLE_LIVE_MS;

@@ -1,6 +1,6 @@
 /** Plays a figure's film: one that the build or the worker has recorded, or that of a live run while it grows. */
 
-import { ask, FigureMistakes, type Job } from '../../../../figures/client.ts';
+import { ask, FigureMistakes, type Job, renewWorker } from '../../../../figures/client.ts';
 import {
   type FigureControls,
   hasLoneButton,
@@ -30,6 +30,7 @@ const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** Only one figure of a page plays at a time, except on slides, of which a presenter's screen shows two. */
 let current: Playback | undefined;
+let lastPlayedLive: Playback | undefined;
 
 export class Playback implements FigurePlayer, Stepped {
   readonly #view: FigureView;
@@ -184,6 +185,8 @@ export class Playback implements FigurePlayer, Stepped {
     const needsFilm = !this.#live && (this.#recording || this.#view.still?.controls.isAtEnd);
     const film = needsFilm ? await this.#load() : undefined;
     if (this.#live === undefined) {
+      if (lastPlayedLive && lastPlayedLive !== this) renewWorker();
+      lastPlayedLive = this;
       const moved = film?.frames.findIndex(({ moves }) => moves > 0 && moves === this.#moves.length) ?? -1;
       const frame = film && (film.frames[Math.max(moved + 1, frameIndexAt(film, this.#ms))] ?? film.frames.at(-1));
       this.#live = new LiveFilm(this.#liveSource(), film && frame && { ...frame, inputs: film.run.inputs });
