@@ -69,9 +69,13 @@ test('a script that an early engine misses is reported, and can be fetched again
   await page.goto('index.html?shop&paused', { waitUntil: 'commit' });
   await missed;
   release();
-  const retry = button(page, say('failures.retry')).last();
+  const retry = button(page, say('failures.retry')).first();
   await expect(retry).toBeVisible();
-  await context.unroute(part);
+  // The page also tries again whenever it loads another script, so this one must be missing until the click.
+  await page.evaluate("addEventListener('click', () => { globalThis.isClicked = true; }, true)");
+  await context.route(part, async (route) =>
+    (await page.evaluate('globalThis.isClicked')) ? route.continue() : route.abort(),
+  );
   await retry.click();
   await engineHasTakenOver(page);
   await expect(service(page, 'shop', 3)).toBeVisible();

@@ -43,6 +43,7 @@ export class Boundary extends Component<BoundaryProps, BoundaryState> {
   private readonly retry = (): void => this.setState(WORKING);
 
   private readonly close = (): void => {
+    dismiss();
     this.setState({ isClosed: true });
     this.props.onClose?.();
   };
@@ -56,20 +57,28 @@ export class Boundary extends Component<BoundaryProps, BoundaryState> {
   }
 }
 
-const markTold = (): void => missingScripts.setState({ isTold: true });
+const dismiss = (): void => missingScripts.setState({ isDismissed: true });
+
+const countTelling = (change: number): void =>
+  missingScripts.setState(({ partsTelling }) => ({ partsTelling: partsTelling + change }));
 
 function Waiting({ children, ...placement }: Placement & { readonly children: ReactNode }) {
-  const retries = useStore(missingScripts, (state) => state.retries);
+  const isMissing = useStore(missingScripts, ({ retries }) => retries.length > 0);
   useLayoutEffect(() => {
-    if (retries.length > 0) markTold();
-  }, [retries]);
-  return retries.length === 0 ? children : <NotLoaded {...placement} />;
+    if (!isMissing) return;
+    countTelling(1);
+    return () => countTelling(-1);
+  }, [isMissing]);
+  return isMissing ? <NotLoaded {...placement} /> : children;
 }
 
 /** For a missing script that no visible part waits for, such as the one that saves a run. */
 export function MissingScriptNotice() {
-  const isShown = useStore(missingScripts, ({ retries, isTold }) => retries.length > 0 && !isTold);
-  return isShown && <NotLoaded isFloating onClose={markTold} />;
+  const isShown = useStore(
+    missingScripts,
+    ({ retries, partsTelling, isDismissed }) => retries.length > 0 && partsTelling === 0 && !isDismissed,
+  );
+  return isShown && <NotLoaded isFloating onClose={dismiss} />;
 }
 
 function NotLoaded(placement: Placement) {
@@ -95,9 +104,16 @@ interface FailureProps extends Placement {
   onRetry(): void;
 }
 
+/** As a popover, the notice is neither moved nor covered by the diagram that it may be inside of. */
+const FLOATING = {
+  className: `${styles.floating} nopan`,
+  popover: 'manual',
+  ref: (element: HTMLElement | null): void => element?.showPopover(),
+} as const;
+
 function Failure({ sentence, label = TEXT.retry, onRetry, isFloating, onClose }: FailureProps) {
   return (
-    <div role="alert" data-failure="" className={isFloating ? styles.floating : styles.inPlace}>
+    <div role="alert" data-failure="" {...(isFloating ? FLOATING : { className: styles.inPlace })}>
       <p>{sentence}</p>
       <Button small onClick={onRetry}>
         {label}

@@ -5,12 +5,19 @@ interface MissingScripts {
   readonly retries: readonly (() => void)[];
   /** Trying again cannot help: the server has another build by now, or the browser remembers the failure. */
   readonly needsReload: boolean;
-  /** A part has said so in its own place, or the reader has closed the page's notice. */
-  readonly isTold: boolean;
+  /** How many parts say so in their own places. Such a part may get its own script while another one is still missing. */
+  readonly partsTelling: number;
+  /** The reader has closed a notice. */
+  readonly isDismissed: boolean;
 }
 
 /** Of the whole page, as its scripts are. */
-export const missingScripts = createStore<MissingScripts>(() => ({ retries: [], needsReload: false, isTold: false }));
+export const missingScripts = createStore<MissingScripts>(() => ({
+  retries: [],
+  needsReload: false,
+  partsTelling: 0,
+  isDismissed: false,
+}));
 
 /** Reports a script that has not arrived; resolves when it should be asked for again. */
 export async function waitForRetry(needsReload = false): Promise<void> {
@@ -20,7 +27,7 @@ export async function waitForRetry(needsReload = false): Promise<void> {
     missingScripts.setState((now) => ({
       retries: [...now.retries, retry],
       needsReload: needsReload || now.needsReload,
-      isTold: false,
+      isDismissed: false,
     })),
   );
 }
