@@ -10,9 +10,14 @@ type VisitRecorder = typeof import('../src/server/headless/record-visit.ts');
 
 const pathOf = (source: string): string => resolve(import.meta.dirname, '../src', source);
 
-/** Parsing JSON is quicker than parsing the same value as code. */
-const scriptOf = (name: string, value: unknown): string =>
-  `self["${name}"] = JSON.parse(${JSON.stringify(JSON.stringify(value))});`;
+/** Parsing JSON is quicker than parsing the same value as code, and quickest if it is ASCII with few escapes. */
+function scriptOf(name: string, value: unknown): string {
+  const ascii = JSON.stringify(value).replace(
+    /[^ -~]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return `self["${name}"] = JSON.parse('${ascii.replace(/['\\]/g, '\\$&')}');`;
+}
 
 /**
  * Runs the default cluster, the shop and the opening of the first visit while the page is built, and makes a script of

@@ -11,11 +11,17 @@ import {
   VISIT_SETUP,
 } from '../../model/runs/first-visit.ts';
 import type { Frame } from '../../model/state/frame.ts';
+import { REDRAW_AT_REST_MS } from '../../scene/kit/travel.ts';
 import { answerOf } from '../../worker/answers.ts';
 
-const FRAME_MS = 400;
-const CALM_MS = 6_000;
-const CUT_MS = 6_000;
+/** A stretch of the recording. */
+interface Take {
+  readonly ms: number;
+  readonly frameMs: number;
+}
+
+const CALM: Take = { ms: 6_000, frameMs: REDRAW_AT_REST_MS };
+const CUT: Take = { ms: 6_000, frameMs: 400 };
 const DRAWN = /^(Node\/|(Pod|Deployment|ReplicaSet|Service|EndpointSlice)\/default\/)/;
 
 export function record(): RecordedVisit {
@@ -24,13 +30,13 @@ export function record(): RecordedVisit {
   const cuts = nodes.map(({ name }) => {
     const { cluster, film } = opened();
     perform(cluster, pullingPlug(name));
-    return [name, film(CUT_MS)];
+    return [name, film(CUT)];
   });
   return { calm: calm.moments, cuts: Object.fromEntries(cuts) };
 }
 
 /** A cluster at the end of the calm. `film` goes on with it. */
-function opened(): { cluster: SimulatedCluster; moments: RecordedMoment[]; film(ms: number): RecordedMoment[] } {
+function opened(): { cluster: SimulatedCluster; moments: RecordedMoment[]; film(take: Take): RecordedMoment[] } {
   loadAllParts();
   const cluster = createCluster(VISIT_CLUSTER);
   for (const [act, until] of VISIT_SETUP) {
@@ -48,12 +54,12 @@ function opened(): { cluster: SimulatedCluster; moments: RecordedMoment[]; film(
     const requests = (all as readonly PastRequest[]).filter(({ id }) => !known.has(id) && known.add(id));
     return { frame: drawnOf(frames.splice(0)), requests };
   };
-  const film = (ms: number): RecordedMoment[] =>
-    Array.from({ length: ms / FRAME_MS + 1 }, (_, i) => {
-      if (i > 0) cluster.advance(FRAME_MS);
+  const film = ({ ms, frameMs }: Take): RecordedMoment[] =>
+    Array.from({ length: ms / frameMs + 1 }, (_, i) => {
+      if (i > 0) cluster.advance(frameMs);
       return moment();
     });
-  return { cluster, moments: film(CALM_MS), film };
+  return { cluster, moments: film(CALM), film };
 }
 
 /** One frame for several, without what the picture of nodes, pods and customers does not read. */

@@ -1,5 +1,5 @@
 /** The picture of the first visit. React Flow is loaded only when a plug has been pulled and the engine is there. */
-import { lazy, type ReactNode, useRef, useState } from 'react';
+import { lazy, type ReactNode, useDeferredValue, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSize } from '../../kit/use-size.ts';
@@ -20,7 +20,7 @@ interface VisitStageProps extends Controls {
 
 export function VisitStage({ tour, isLive, ...controls }: VisitStageProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
-  const room = useSize(element);
+  const room = useDeferredValue(useSize(element));
   const step = useStore(tour.store, (state) => state.step);
   const [isDrawn, setDrawn] = useState(false);
   const hasFlow = isLive && step !== 'start';
