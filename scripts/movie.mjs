@@ -1,4 +1,4 @@
-/** Makes the moving picture of the README from the build in dist/: the beginning of the first visit, as a reader plays it. */
+/** Makes the moving picture of the README from the build in dist/: the map, while the shop loses a node and recovers. */
 import { writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { runnerImport } from 'vite';
@@ -7,28 +7,19 @@ import { launchOptions } from './browser.mjs';
 
 const PATH = 'docs/images/story.gif';
 const MOST_BYTES = 2_000_000;
-const WINDOW = { width: 1100, height: 680 };
+const WINDOW = { width: 1200, height: 720 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
+const STORY_MS = 180_000;
 
-/** Each step, and the button that leads on from it. */
-const PRESSES = [
-  ['start', /^Pull the plug of kind-worker2(?!\d)/],
-  ['cut', /^About a minute/],
-  ['noticed', /^How did it do that/],
-  ...['service', 'rules', 'board', 'missed'].map((step) => [step, /^Next/]),
-  ['missed', /^Pod /, 1],
-  ['endpoint', /^Next/],
-];
-
+/** The page tells the story by itself. */
 async function play(page) {
-  for (const [step, name, place = 0] of PRESSES) {
-    const button = page.locator(`[data-step=${step}]`).getByRole('button', { name }).nth(place);
-    await button.waitFor();
-    await page.waitForTimeout(READING_MS);
-    await button.click();
-  }
-  await page.locator('[data-step=routed]').waitFor();
+  await page.waitForTimeout(READING_MS);
+  await page.getByRole('button', { name: 'Pull the plug of kind-worker2', exact: true }).click();
+  await page.mouse.move(0, 0);
+  const skip = page.getByRole('button', { name: 'Skip to the result' });
+  await skip.waitFor();
+  await skip.waitFor({ state: 'hidden', timeout: STORY_MS });
   await page.waitForTimeout(READING_MS);
 }
 
@@ -59,13 +50,13 @@ async function pixelsOf(page, png) {
 }
 
 const inline = { environments: { inline: { resolve: { noExternal: ['gifenc'], mainFields: ['module'] } } } };
-const { createEncoder } = (await runnerImport('./src/export/gif.ts', { configFile: false, ...inline })).module;
+const { createEncoder } = (await runnerImport('./src/client/export/gif.ts', { configFile: false, ...inline })).module;
 const server = await serve('dist');
 const browser = await chromium.launch(launchOptions());
 try {
   const page = await browser.newPage({ serviceWorkers: 'block', viewport: WINDOW });
-  await page.goto(`http://127.0.0.1:${server.address().port}/index.html`);
-  await page.getByRole('button', { name: /^Pull the plug of kind-worker2(?!\d)/ }).waitFor();
+  await page.goto(`http://127.0.0.1:${server.address().port}/index.html?shop`);
+  await page.getByRole('button', { name: 'All is well' }).waitFor();
   // The page fades in, and the first frame is all that a reader sees who has turned animations off.
   await page.waitForTimeout(READING_MS);
   const frames = await framesOf(page);

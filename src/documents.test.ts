@@ -24,6 +24,14 @@ it('no text file has the markers of a merge conflict', () => {
   expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
 });
 
+it('the scripts that no type check reads name only source files that exist', () => {
+  const named = readdirSync(`${ROOT}scripts`)
+    .filter((name) => name.endsWith('.mjs'))
+    .flatMap((name) => read(`scripts/${name}`).match(/\bsrc\/[\w./-]+\.tsx?\b/g) ?? []);
+  expect(named).toContain('src/client/export/gif.ts');
+  expect(named.filter((path) => !exists(path))).toEqual([]);
+});
+
 describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
 
