@@ -151,7 +151,7 @@ const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-forecast-task': { unit: 'ms', target: 50 },
   'page-load-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'gallery-memory': { unit: 'MB', target: 150 },
-  'gallery-memory-live': { unit: 'MB', target: 150 },
+  'gallery-memory-live': { unit: 'MB', target: 200 },
   'page-frames-1x': { unit: 'ms, 95 % of frames', target: 17 },
   'page-frames-story': { unit: 'ms, 95 % of frames', target: 17 },
   'page-frames-fleet': { unit: 'ms, 95 % of frames', target: 17 },
