@@ -6,16 +6,14 @@ export { base64Bytes, decodeBase64, fromUtf8, utf8 };
 /** The text's UTF-8 bytes in base64, as Secrets hold them. */
 export function encodeBase64(text: string): string {
   const bytes = utf8(text);
-  let out = '';
-  for (let index = 0; index < bytes.length; index += 3) {
-    const first = bytes[index] ?? 0;
-    const second = bytes[index + 1];
-    const third = bytes[index + 2];
-    out += ALPHABET.charAt(first >> 2) + ALPHABET.charAt(((first & 3) << 4) | ((second ?? 0) >> 4));
-    out += second === undefined ? '=' : ALPHABET.charAt(((second & 15) << 2) | ((third ?? 0) >> 6));
-    out += third === undefined ? '=' : ALPHABET.charAt(third & 63);
+  const signs = new Uint8Array(Math.ceil((bytes.length * 4) / 3));
+  for (let index = 0; index < signs.length; index++) {
+    // Each sign stands for six bits, which lie within two bytes.
+    const bit = 6 * index;
+    const pair = ((bytes[bit >> 3] ?? 0) << 8) | (bytes[(bit >> 3) + 1] ?? 0);
+    signs[index] = ALPHABET.charCodeAt((pair >> (10 - (bit & 7))) & 63);
   }
-  return out;
+  return fromUtf8(signs).padEnd(4 * Math.ceil(bytes.length / 3), '=');
 }
 
 /** How many bytes base64 text stands for. */

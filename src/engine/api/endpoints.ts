@@ -11,6 +11,7 @@ import type {
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { matchesAll } from '../../model/api/selectors.ts';
 import { isListed, portsOf } from '../../model/api/service-pods.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
 import { deepEqual } from './share.ts';
 
 export const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
@@ -23,17 +24,12 @@ export const selectsPods = ({ spec }: Service): boolean => spec.selector !== und
 
 /** The Endpoints of a Service, from some pods of its namespace. Source: pkg/controller/endpoint/endpoints_controller.go (syncService) */
 export function endpointsOf(service: Service, pods: readonly Pod[]): Endpoints {
-  const { selector = {}, publishNotReadyAddresses: takesAll, clusterIP } = service.spec;
-  const isReady = (pod: Pod): boolean => takesAll === true || conditionOf(pod, 'Ready')?.status === 'True';
-  const listed = pods
-    .filter((pod) => isListed(pod) && (takesAll || !isBeingDeleted(pod)) && matchesAll(selector, pod.metadata.labels))
-    .map((pod) => ({ address: addressOf(service, pod), isReady: isReady(pod), ports: portsOf(service, pod) }))
-    .filter(({ ports }) => ports.length > 0 || !service.spec.ports?.length);
+  const listed = pods.map(listingIn(service)).filter((pod) => pod !== null);
   const { name, namespace } = service.metadata;
   const labels = {
     ...service.metadata.labels,
     [ENDPOINTS_MANAGER]: 'endpoint-controller',
-    ...(clusterIP === 'None' && { 'service.kubernetes.io/headless': '' }),
+    ...(service.spec.clusterIP === 'None' && { 'service.kubernetes.io/headless': '' }),
   };
   return endpointsWith({ name, namespace, labels }, listed);
 }
@@ -43,6 +39,20 @@ interface ListedPod {
   readonly isReady: boolean;
   readonly ports: readonly EndpointPort[];
 }
+
+/** How a Service lists a pod, or null. Few of a large Service's pods change between two syncs, so this is remembered. */
+const listingIn = onceForEach((service: Service) => {
+  const { selector = {}, publishNotReadyAddresses: takesAll = false } = service.spec;
+  let lastPorts: readonly EndpointPort[] = [];
+  return onceForEach((pod: Pod): ListedPod | null => {
+    if (!isListed(pod) || (isBeingDeleted(pod) && !takesAll) || !matchesAll(selector, pod.metadata.labels)) return null;
+    const ports = portsOf(service, pod);
+    if (ports.length === 0 && service.spec.ports?.length) return null;
+    if (!deepEqual(ports, lastPorts)) lastPorts = ports;
+    const isReady = takesAll || conditionOf(pod, 'Ready')?.status === 'True';
+    return { address: addressOf(service, pod), isReady, ports: lastPorts };
+  });
+});
 
 function endpointsWith(metadata: Endpoints['metadata'], pods: readonly ListedPod[]): Endpoints {
   const sorted = pods.toSorted(

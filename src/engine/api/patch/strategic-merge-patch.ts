@@ -235,7 +235,7 @@ function ordered(
   server: readonly unknown[],
   mergeKey: string | undefined,
 ): readonly unknown[] {
-  if (isInOrder(merged, patch, mergeKey)) return merged;
+  if (isInOrder(merged, patch, mergeKey) || keepsOrder(merged, patch, server, mergeKey)) return merged;
   const inPatch = placesOf(patch, mergeKey);
   const inServer = placesOf(server, mergeKey);
   const place = (order: Map<unknown, number>, entry: unknown): number => order.get(idOf(entry, mergeKey)) ?? -1;
@@ -271,6 +271,23 @@ function isInOrder(merged: readonly unknown[], patch: readonly unknown[], mergeK
   if (merged.length !== patch.length) return false;
   for (let i = 0; i < merged.length; i++) if (idOf(merged[i], mergeKey) !== idOf(patch[i], mergeKey)) return false;
   return true;
+}
+
+/** Whether a patch only changes some elements where they are, as most patches of a status do. */
+function keepsOrder(
+  merged: readonly unknown[],
+  patch: readonly unknown[],
+  server: readonly unknown[],
+  mergeKey: string | undefined,
+): boolean {
+  if (mergeKey === undefined || !isInOrder(merged, server, mergeKey)) return false;
+  let named = 0;
+  for (let i = 0; i < merged.length; i++) {
+    const id = idOf(merged[i], mergeKey);
+    if (indexOfKey(merged, mergeKey, id) !== i) return false;
+    if (named < patch.length && id === idOf(patch[named], mergeKey)) named++;
+  }
+  return named === patch.length;
 }
 
 function idOf(entry: unknown, mergeKey: string | undefined): unknown {

@@ -3,13 +3,22 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { FieldType } from '../../api/patch/field-type.ts';
 import type { JsonObject } from '../../api/patch/json.ts';
 import { extended } from '../../api/share.ts';
-import { compareObjects, hasOwnedField, type Reset, UNOWNED, UNOWNED_METADATA } from './patch/compare.ts';
-import { deferredEntry } from './patch/deferred-entry.ts';
+import {
+  changesOnlyStatus,
+  compareObjects,
+  hasOwnedField,
+  type Reset,
+  UNOWNED,
+  UNOWNED_METADATA,
+} from './patch/compare.ts';
+import { deferredEntry, deferredWrites } from './patch/deferred-entry.ts';
 import { difference, EMPTY_SET, type FieldSet, isEmptySet, union, without } from './patch/field-set.ts';
 import { readFieldSet } from './patch/read-field-set.ts';
 
 /** More entries of operation Update than this are joined into `ancient-changes`. */
 const MAX_UPDATE_MANAGERS = 10;
+/** A deferred write keeps the object that it replaced. This many are enough for the start of a pod. */
+const MAX_DEFERRED_WRITES = 6;
 
 /** Who writes what, for the books. */
 export interface Writer {
@@ -34,6 +43,8 @@ export function trackUpdate<T extends KubernetesObject>(
   type: FieldType,
   writer: Writer,
 ): T {
+  const deferred = live && writer.subresource === 'status' && entriesForStatus(live, next, type, writer);
+  if (deferred) return withEntries(next, deferred);
   const sent = next.metadata.managedFields;
   const wantsReset = sent !== undefined && sent.length === 1 && Object.keys(sent[0] as object).length === 0;
   const before = wantsReset ? [] : entriesBefore(live?.metadata.managedFields ?? [], sent ?? []);
@@ -41,6 +52,30 @@ export function trackUpdate<T extends KubernetesObject>(
   const { changed, removed } = compareObjects(old, next as unknown as JsonObject, type, writer.reset);
   const entries = wantsReset ? [] : withChanges(before, changed, removed, next.apiVersion, writer);
   return withEntries(next, entries);
+}
+
+/**
+ * The entries after the only writer of a status has changed it. Its fields are worked out when they are read, which for
+ * most pods is never. Undefined if the write may do more than that.
+ */
+function entriesForStatus(
+  live: KubernetesObject,
+  next: KubernetesObject,
+  type: FieldType,
+  writer: Writer,
+): readonly ManagedFieldsEntry[] | undefined {
+  const entries = live.metadata.managedFields ?? [];
+  const own = entries.find((entry) => isOf(entry, writer, next.apiVersion));
+  const others = entries.filter((entry) => entry !== own);
+  const writes = deferredWrites(own) + 1;
+  const [before, after] = [live, next] as unknown as [JsonObject, JsonObject];
+  if (writes > MAX_DEFERRED_WRITES || !changesOnlyStatus(before, after, type, writer.reset)) return undefined;
+  if (others.some(({ fieldsV1 }) => 'f:status' in (fieldsV1 as FieldSet))) return undefined;
+  const fields = (): FieldSet => {
+    const { changed, removed } = compareObjects(before, after, type, writer.reset);
+    return own ? union(difference(own.fieldsV1 as FieldSet, removed), changed) : changed;
+  };
+  return arranged([...others, deferredEntry(writer, next.apiVersion, fields, writes)]);
 }
 
 const isOf = (entry: ManagedFieldsEntry, writer: Writer, apiVersion: string): boolean =>

@@ -231,8 +231,8 @@ export function deliver(state: ApiServerState, now: number, watcher: Watcher, ev
   }
   const sent = send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
   if (!watcher.topic.startsWith('node ')) return sent;
-  const added = events.flatMap(({ type, object }) => (type === 'ADDED' ? object : []));
-  return withRootCaHint(state, added, sent);
+  const added = events.filter(({ type }) => type === 'ADDED').map(({ object }) => object);
+  return added.length === 0 ? sent : withRootCaHint(state, added, sent);
 }
 
 function asTable(

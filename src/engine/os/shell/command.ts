@@ -1,5 +1,5 @@
 import { deepEqual } from '../../api/share.ts';
-import { builtins, hasTool, programFileOf } from './builtins.ts';
+import { builtins, hasTool, isTool, programFileOf } from './builtins.ts';
 import { expandFields, expandText } from './expand.ts';
 import { InputPending } from './failure.ts';
 import type { Command } from './instructions.ts';
@@ -134,8 +134,9 @@ function call(m: Machine, argv: readonly string[], cleanup: Cleanup, io: Io): Re
     m.complain(`${first}: Permission denied`);
     return 126;
   }
-  // Most commands are tools, for which `$PATH` is not searched.
-  return (Object.hasOwn(builtins, first) ? undefined : runScriptFile(argv, io)) ?? run(m, argv, io);
+  // Most commands are tools or shells, for which `$PATH` is not searched.
+  const isKnown = !first.includes('/') && isTool(first);
+  return (isKnown ? undefined : runScriptFile(argv, io)) ?? run(m, argv, io);
 }
 
 function run(m: Machine, argv: readonly string[], io: Io): Outcome | Waiting {

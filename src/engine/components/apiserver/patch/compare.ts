@@ -68,6 +68,20 @@ export function hasOwnedField(object: JsonObject, type: FieldType, reset: Reset)
   return false;
 }
 
+/** Whether two objects are sure to differ in a field of their status that somebody can own, and nowhere outside it. */
+export function changesOnlyStatus(before: JsonObject, after: JsonObject, type: FieldType, reset: Reset): boolean {
+  for (const name in after) if (name !== 'status' && before[name] !== after[name]) return false;
+  for (const name in before) if (after[name] === undefined) return false;
+  const [old, next] = [before.status, after.status];
+  const status = type.field?.('status')?.type;
+  if (reset.fields.has('status') || status?.shape !== 'struct' || !isObject(old) || !isObject(next)) return false;
+  for (const name in next) {
+    const value = next[name];
+    if (value !== undefined && status.field?.(name)?.type.atomic && !deepEqual(old[name], value)) return true;
+  }
+  return false;
+}
+
 type Difference = { changed?: FieldSet; removed?: FieldSet } | undefined;
 /** A list element or field that is there, against one that is not: the difference of the whole subtree. */
 const LEAF_CHANGED: Difference = { changed: MEMBER };

@@ -7,7 +7,10 @@ import type { FieldSet } from './field-set.ts';
 
 /** A class, so that immer does not freeze it. */
 class Deferred {
-  constructor(public fields: FieldSet | (() => FieldSet)) {}
+  constructor(
+    public fields: FieldSet | (() => FieldSet),
+    readonly writes: number,
+  ) {}
 }
 
 const DEFERRED = Symbol('deferred fields');
@@ -23,13 +26,20 @@ const FIELDS = {
   },
 };
 
+/** How many writes an entry stands for that nobody has worked out yet. */
+export function deferredWrites(entry: Entry | undefined): number {
+  const deferred = entry?.[DEFERRED];
+  return typeof deferred?.fields === 'function' ? deferred.writes : 0;
+}
+
 export function deferredEntry(
   { manager, operation, time, subresource }: ManagedFieldsEntry,
   apiVersion: string,
   fields: () => FieldSet,
+  writes = 1,
 ): ManagedFieldsEntry {
   const entry: ManagedFieldsEntry = { manager, operation, apiVersion, time, fieldsType: 'FieldsV1' };
   Object.defineProperty(entry, 'fieldsV1', FIELDS);
   if (subresource !== undefined) entry.subresource = subresource;
-  return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields) });
+  return Object.defineProperty(entry, DEFERRED, { value: new Deferred(fields, writes) });
 }
