@@ -1,10 +1,9 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { asReturning } from './free-play.ts';
-import { apiServer } from './locators.ts';
+import { visitInstalled } from './installed.ts';
 
 const PROGRAM = `
 import { type Cluster, createCluster } from 'kube-orrery';
@@ -30,7 +29,7 @@ function run(command: string, ...args: readonly string[]): string {
   return execFileSync(command, args, { cwd: home, encoding: 'utf8', shell: process.platform === 'win32' });
 }
 
-test('the package installs outside the checkout, serves the page and the manual, and runs the engine in Node', async ({
+test('the package installs outside the checkout, serves the page, the manual and a lab, and runs the engine in Node', async ({
   page,
 }) => {
   const [packed] = JSON.parse(run('npm', 'pack', resolve('.'), '--json', '--ignore-scripts'));
@@ -47,17 +46,7 @@ test('the package installs outside the checkout, serves the page and the manual,
   expect(licences('dist')).toContain('SIL OPEN FONT LICENSE');
   for (const name of ['immer', 'ws', 'aedes']) expect(licences('lib')).toContain(`\n${name} `);
 
-  const server = spawn(process.execPath, ['node_modules/kube-orrery/bin/kube-orrery.mjs', '--port', '0'], {
-    cwd: home,
-  });
-  const said = await new Promise<string>((resolve) => server.stdout.once('data', (text) => resolve(String(text))));
-  await asReturning(page);
-  await page.goto(/http:\/\/127\.0\.0\.1:\d+\//.exec(said)?.[0] ?? said);
-  await expect(apiServer(page)).toBeVisible();
-  await page.goto(new URL('manual', page.url()).href);
-  await expect(page.getByRole('navigation', { name: 'Contents' })).toBeVisible();
-  await expect(page).toHaveURL(/\/manual\/$/);
-  server.kill();
+  await visitInstalled(page, home);
 
   writeFileSync(join(home, 'program.ts'), PROGRAM);
   const tsc = resolve('node_modules/typescript/bin/tsc');
