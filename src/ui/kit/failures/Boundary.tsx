@@ -43,7 +43,7 @@ export class Boundary extends Component<BoundaryProps, BoundaryState> {
   private readonly retry = (): void => this.setState(WORKING);
 
   private readonly close = (): void => {
-    dismiss();
+    if (!this.state.hasThrown) dismiss();
     this.setState({ isClosed: true });
     this.props.onClose?.();
   };

@@ -32,13 +32,15 @@ it('the fields of a status are the same whether they are worked out at once or w
   ];
   const created = { ...pod, metadata: { ...pod.metadata, managedFields: deferred() }, status: { phase: 'Pending' } };
   // Metadata of its own keeps a write from being deferred.
-  const after = (count: number, isDeferred: boolean) =>
-    statuses.slice(0, count).reduce((live: object, status, second) => {
-      const { metadata } = live as Pod;
-      const next = { ...live, metadata: isDeferred ? metadata : { ...metadata }, status } as Pod;
+  const after = (count: number, isDeferred: boolean): Pod => {
+    let live = created as Pod;
+    for (const [second, status] of statuses.slice(0, count).entries()) {
+      const next = { ...live, metadata: isDeferred ? live.metadata : { ...live.metadata }, status } as Pod;
       const by = { ...kubelet, manager: second === 11 ? 'other' : 'kubelet', time: String(second).padStart(2, '0') };
-      return trackUpdate(live as Pod, next, fieldTypeOf('Pod'), by);
-    }, created) as Pod;
+      live = trackUpdate(live, next, fieldTypeOf('Pod'), by);
+    }
+    return live;
+  };
   const unread = statuses.map((_, i) => deferredWrites(after(i + 1, true).metadata.managedFields?.at(-1)));
   expect(unread).toEqual([1, 2, 0, 1, 2, 3, 4, 5, 6, 0, 1, 0]);
   for (let count = 1; count <= statuses.length; count++)
