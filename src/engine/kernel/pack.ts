@@ -74,13 +74,15 @@ export function unpack({ version, seed, now, shapes, texts, content }: PackedSna
       return text;
     }
     if (typeof value !== 'object' || value === null) return value;
-    const [kind, ...items] = value as Packed;
-    if (kind === ARRAY) return items.map(read);
+    // A page runs this once, before it is optimised, and destructuring an array is slow then.
+    const packed = value as Packed;
+    const kind = packed[0];
+    if (kind === ARRAY) return packed.slice(1).map(read);
     if (kind <= SHARED) return { $: SHARED - kind };
     const names = shapes[kind];
-    assert(names?.length === items.length, 'the snapshot is damaged: an object has lost its form');
+    assert(names?.length === packed.length - 1, 'the snapshot is damaged: an object has lost its form');
     const fields: Record<string, unknown> = {};
-    for (let i = 0; i < names.length; i++) fields[names[i] as string] = read(items[i]);
+    for (let i = 0; i < names.length; i++) fields[names[i] as string] = read(packed[i + 1]);
     return fields;
   };
   assert(

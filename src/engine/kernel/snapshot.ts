@@ -62,9 +62,13 @@ export function takeSnapshot(kernel: Kernel, more: unknown, { withDisks = false 
   return { ...dump, disks, shared: writer.shared };
 }
 
-export function restoreSnapshot(definitions: Definitions, snapshot: Snapshot): { kernel: Kernel; more: unknown } {
+export function restoreSnapshot(
+  definitions: Definitions,
+  snapshot: Snapshot,
+  ReaderClass = Reader,
+): { kernel: Kernel; more: unknown } {
   assert(snapshot.version === 2, `snapshot of version ${String(snapshot.version)}; this engine reads version 2`);
-  const reader = new Reader(snapshot.shared);
+  const reader = new ReaderClass(snapshot.shared);
   const value = (dump: unknown): unknown => reader.read(dump);
   return kernelOf(definitions, snapshot, { value, message: value });
 }

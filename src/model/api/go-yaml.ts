@@ -8,7 +8,7 @@ export interface YamlOptions {
  * Source: go.yaml.in/yaml/v2 (encode.go, emitterc.go, sorter.go)
  */
 export function goYaml(value: unknown, { sortKeys = true }: YamlOptions = {}): string {
-  if (isBranch(value)) return `${block(value, 0, sortKeys).join('\n')}\n`;
+  if (isBranch(value)) return block(value, '', sortKeys);
   return `${scalar(value, 0, 0)}\n`;
 }
 
@@ -16,29 +16,34 @@ const BEST_WIDTH = 80;
 
 type Branch = readonly unknown[] | Readonly<Record<string, unknown>>;
 
-const isBranch = (value: unknown): value is Branch =>
-  typeof value === 'object' && value !== null && (Array.isArray(value) ? value : fieldsOf(value)).length > 0;
+function isBranch(value: unknown): value is Branch {
+  if (typeof value !== 'object' || value === null) return false;
+  return Array.isArray(value) ? value.length > 0 : Object.values(value).some((inner) => inner !== undefined);
+}
 
-/** What is undefined is not there, as in JSON. */
-const fieldsOf = (value: object): [string, unknown][] =>
-  Object.entries(value).filter(([, inner]) => inner !== undefined);
-
-function block(value: Branch, indent: number, sortKeys: boolean): string[] {
+/** The lines of a list or a map. The first begins with `start`, which is the margin or ends in the dash of a list. */
+function block(value: Branch, start: string, sortKeys: boolean): string {
+  const indent = start.length;
   const margin = ' '.repeat(indent);
+  let text = '';
   if (Array.isArray(value)) {
-    return (value as readonly unknown[]).flatMap((item) => {
-      if (!isBranch(item)) return `${margin}- ${scalar(item, indent + 2, indent)}`;
-      const [first = '', ...rest] = block(item, indent + 2, sortKeys);
-      return [`${margin}- ${first.slice(indent + 2)}`, ...rest];
-    });
+    for (const item of value as readonly unknown[]) {
+      const dash = `${text === '' ? start : margin}- `;
+      text += isBranch(item) ? block(item, dash, sortKeys) : `${dash}${scalar(item, indent + 2, indent)}\n`;
+    }
+    return text;
   }
-  return fieldsOf(value)
-    .sort(([a], [b]) => (sortKeys ? compareKeys(a, b) : 0))
-    .flatMap(([key, inner]) => {
-      const name = `${margin}${keyText(key)}:`;
-      if (!isBranch(inner)) return `${name} ${scalar(inner, name.length + 1, indent)}`;
-      return [name, ...block(inner, Array.isArray(inner) ? indent : indent + 2, sortKeys)];
-    });
+  const fields = value as Readonly<Record<string, unknown>>;
+  // What is undefined is not there, as in JSON.
+  const keys = Object.keys(fields).filter((key) => fields[key] !== undefined);
+  for (const key of sortKeys ? keys.sort(compareKeys) : keys) {
+    const inner = fields[key];
+    const name = `${text === '' ? start : margin}${keyText(key)}:`;
+    text += isBranch(inner)
+      ? `${name}\n${block(inner, Array.isArray(inner) ? margin : `${margin}  `, sortKeys)}`
+      : `${name} ${scalar(inner, name.length + 1, indent)}\n`;
+  }
+  return text;
 }
 
 /** `column` is where it begins, `indent` that of the collection that it is in. */
@@ -67,7 +72,11 @@ function analyse(text: string) {
   return { isPlain, isSingle, isBlock: text !== '' && !isBroken && !text.endsWith(' ') };
 }
 
+/** Most keys and values are a name, which needs no quotes and has no place to fold. */
+const isName = (text: string): boolean => /^[a-z][\w./-]*$/i.test(text) && !WORDS.has(text);
+
 function stringText(text: string, column: number, indent: number): string {
+  if (isName(text)) return text;
   const { isPlain, isSingle, isBlock } = analyse(text);
   if (text.includes('\n')) return isBlock ? literal(text, indent + 2) : doubleQuoted(text, column, indent);
   if (isSomethingElse(text)) return doubleQuoted(text, column, indent);
@@ -76,6 +85,7 @@ function stringText(text: string, column: number, indent: number): string {
 }
 
 function keyText(key: string): string {
+  if (isName(key)) return key;
   const { isPlain, isSingle } = analyse(key);
   if (isSomethingElse(key) || key.includes('\n') || !isSingle) return doubleQuoted(key, Number.NEGATIVE_INFINITY, 0);
   return isPlain ? key : `'${key.replaceAll("'", "''")}'`;
@@ -173,9 +183,10 @@ function isSomethingElse(text: string): boolean {
 
 /** Letters behind everything else, and numbers by their value. */
 function compareKeys(a: string, b: string): number {
+  if (/^[a-z]+$/i.test(a + b) && a !== b) return a < b ? -1 : 1;
   const left = [...a];
   const right = [...b];
-  const isLetter = (c: string): boolean => /\p{L}/u.test(c);
+  const isLetter = (c: string): boolean => (c < '\x80' ? /[a-z]/i : /\p{L}/u).test(c);
   for (let i = 0; i < left.length && i < right.length; i++) {
     const one = left[i] as string;
     const other = right[i] as string;
