@@ -97,6 +97,7 @@ function withTravellers({ frames, durationMs }: Film, index: number, ms: number)
   const { scene } = frames[index] as FilmFrame;
   const arrivals = scene.boxes.filter(({ arrival }) => arrival !== undefined);
   if (arrivals.length === 0 || arrivals.length > MOST_TRAVELLERS || ms >= durationMs) return scene;
+  const underWay = new Set<string | undefined>();
   const moved = (box: Box): Box => {
     const at = (i: number): Box | undefined => frames[i]?.scene.boxes.find(({ id }) => id === box.id);
     let first = index;
@@ -107,10 +108,12 @@ function withTravellers({ frames, durationMs }: Film, index: number, ms: number)
     const path = pathOf([...way.map(({ x, y }) => ({ x: x - box.height / 2, y: y - box.height / 2 })), box]);
     const share = (ms - (frames[first] as FilmFrame).startMs) / Math.min(LONGEST_TRAVEL_MS, travelMs(path));
     if (share >= 1) return box;
+    underWay.add(box.id);
     const marks = box.width > box.height ? box.marks.filter(({ type }) => type === 'pod') : box.marks;
     return { ...box, ...pointAt(path, (1 - Math.cos(Math.PI * share)) / 2), marks, isFixed: true };
   };
-  return { ...scene, boxes: scene.boxes.map((box) => (box.arrival ? moved(box) : box)) };
+  const boxes = scene.boxes.map((box) => (box.arrival ? moved(box) : box));
+  return { ...scene, boxes: boxes.filter(({ waitsFor }) => !underWay.has(waitsFor)) };
 }
 
 /** The frame's scene with the messages and the requests that are on their way. */

@@ -125,6 +125,8 @@ export interface Box extends Rect {
   readonly isActive?: boolean;
   /** A pod that is being started, or a message: when it appears or its `place` changes, it travels there along these points. */
   readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
+  /** The id of an earlier box that may travel. This one is its caption, and appears when that box has arrived. */
+  readonly waitsFor?: string;
   /** It takes a new place at once, without gliding there. */
   readonly isFixed?: boolean;
   /** It stays at the foot of the stage while the rest scrolls under it. */

@@ -15,10 +15,12 @@ import type { FlowNode } from './flow.ts';
 import { hasOwnTabStop, isShownBy, isWalkable, objectKeyOf, tabStopStore } from './keyboard.ts';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
-export const BoxNode = memo(function BoxNode({ data: { box, way, foot } }: NodeProps<FlowNode>): ReactNode {
+export const BoxNode = memo(function BoxNode({ data }: NodeProps<FlowNode>): ReactNode {
+  const { box, way, appearsAt, foot } = data;
   const picture = useRef<SVGSVGElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
   useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
+  useLayoutEffect(() => appear(picture.current, appearsAt), [appearsAt]);
   const stage = useStoreApi();
   useLayoutEffect(() => {
     const element = picture.current?.parentElement;
@@ -67,15 +69,32 @@ function Target({ box }: { readonly box: Box }): ReactNode {
   );
 }
 
+const FADE_MS = 150;
+
+/** Keeps a caption out of sight until a moment of real time. */
+function appear(element: Element | null, at = 0): void {
+  const delay = at - performance.now() - FADE_MS;
+  if (delay > 0 && !prefersReducedMotion())
+    element?.animate({ opacity: [0, 1] }, { delay, duration: FADE_MS, fill: 'backwards' });
+}
+
+/** A large pod sets out no higher than its record, so that it does not cover the others, and grows on the way. */
+const START_SIZE = 32;
+
 /** Moves a pod along the wires. On the way only its shape is seen, and its row unfolds when it has arrived. */
 function travel(element: HTMLElement | null | undefined, box: Box, way: readonly Point[] | undefined): void {
   if (!element || way === undefined || prefersReducedMotion()) return;
   const half = box.height / 2;
   const { points, lengths, length } = pathOf([...way, { x: box.x + half, y: box.y + half }]);
-  const frames: Keyframe[] = points.map(({ x, y }, i) => ({
-    transform: `translate(${x - half}px, ${y - half}px)`,
-    offset: (0.85 * (lengths[i] ?? 0)) / (length || 1),
-  }));
+  const startScale = Math.min(1, START_SIZE / box.height);
+  const frames = points.map(({ x, y }, i): Keyframe => {
+    const share = length === 0 ? 1 : (lengths[i] ?? 0) / length;
+    const scale = startScale + (1 - startScale) * share;
+    return {
+      transform: `translate(${x - half * scale}px, ${y - half * scale}px) scale(${scale})`,
+      offset: 0.85 * share,
+    };
+  });
   const timing = { duration: travelMs({ length }), easing: 'ease-in-out' };
   // By itself a transform is animated off the page's thread. It replaces that of an earlier journey.
   element.animate([...frames, { ...frames.at(-1), offset: 1 }], timing);

@@ -99,3 +99,12 @@ test('pods travel unless time has jumped or many are under way', () => {
   expect(travellers(14, 'next', 100)).toBe(0);
   expect(travellers(16, 'next', 2_000)).toBe(2);
 });
+
+test('a caption appears when its pod has arrived, also if its words change meanwhile', () => {
+  const elements = new FlowElements();
+  const pod = box('pod', { arrival: { place: 'node', via: [{ x: 100, y: 0 }] } });
+  for (const width of [10, 20]) show(elements, [pod, box('name', { waitsFor: 'pod', width }), box('other')]);
+  const [traveller, caption, other] = elements.nodes.map(({ data }) => data);
+  expect(traveller?.arrivesAt).toBeGreaterThan(0);
+  expect([caption?.appearsAt, other?.appearsAt]).toEqual([traveller?.arrivesAt, undefined]);
+});

@@ -10,6 +10,8 @@ export type FlowNode = Node<{
   readonly way?: readonly Point[];
   /** The real time at which its last journey ends. */
   readonly arrivesAt: number;
+  /** For a caption: the real time at which its pod arrives. */
+  readonly appearsAt?: number;
   /** For a pinned box: where the lowest of them ends. */
   readonly foot?: number;
 }>;
@@ -115,10 +117,13 @@ export class FlowElements {
     const jumps = ({ layer }: Box): boolean => (isRearranged ? moved.length > MOST_GLIDING_TOGETHER : layer === 'item');
     const foot = Math.max(0, ...boxes.filter(({ isPinned }) => isPinned).map(bottom));
     let travellers = 0;
+    const arrivals = new Map<string | undefined, number>();
     return changed.map(({ box, old }) => {
       const possible = succession === 'next' && !isBusy ? wayOf(old?.box, box) : undefined;
       const way = possible && travellers++ < MOST_TRAVELLERS ? possible : undefined;
       const arrivesAt = way === undefined ? (old?.arrivesAt ?? 0) : now + travelMs(pathOf([...way, box]));
+      if (way !== undefined) arrivals.set(box.id, arrivesAt);
+      const appearsAt = arrivals.get(box.waitsFor) ?? old?.appearsAt;
       const isTravelling = arrivesAt > now;
       const { id, x, y, width, height, layer, marks } = box;
       const isAtOnce = succession === 'first' || isTravelling || box.isFixed || (isCrowded && jumps(box));
@@ -133,7 +138,7 @@ export class FlowElements {
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
         ...(box.connectsFrom !== undefined && { className: 'nopan' }),
-        data: { box, way, arrivesAt, ...(box.isPinned && { foot }) },
+        data: { box, way, arrivesAt, appearsAt, ...(box.isPinned && { foot }) },
       };
       return [`box ${id}`, { weight: marks.length + (old ? 1 : 3), apply: () => this.#nodes.set(id, element) }];
     });

@@ -117,5 +117,6 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
     upper && noteText(at, upper, room.width, align),
     lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
   ];
-  sheet.add(`word/${id}`, drawing, { glides: true });
+  const mayTravel = pod.pod.status?.phase === 'Pending';
+  sheet.add(`word/${id}`, drawing, { glides: true, ...(mayTravel && { waitsFor: id }) });
 }
