@@ -6,6 +6,7 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 
 /** The free space that is wanted between a badge and a word. */
 const CLEARANCE = 4;
+const LARGEST_SIGN = 18;
 /** Any farther from its place, a badge would seem to belong to a neighbour. */
 const STEPS = [0, 3, -3, 6, -6, 9, -9];
 const REACH = CLEARANCE + 2 * Math.max(...STEPS);
@@ -17,12 +18,14 @@ interface Surroundings extends Size {
   readonly wires: readonly { readonly points: readonly Point[] }[];
 }
 
-/** Where the letters are that have been drawn so far. */
+/** Where the letters are that have been drawn so far, and the signs that are no larger than a letter. */
 export const textsOn = ({ boxes }: Sheet): Rect[] =>
   boxes
     .flatMap(({ marks }) => marks)
-    .filter((mark) => mark.type === 'text')
-    .map(({ x, y, width, size }) => rect(x, y - size / 2, width, size));
+    .flatMap((mark) => {
+      if (mark.type === 'text') return rect(mark.x, mark.y - mark.size / 2, mark.width, mark.size);
+      return mark.type === 'glyph' && mark.size <= LARGEST_SIGN ? rect(mark.x, mark.y, mark.size, mark.size) : [];
+    });
 
 /** Moves some discs together, as little as keeps them clear of all text, or else to where they have the most room. */
 export function clearOfText(
