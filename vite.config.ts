@@ -5,7 +5,6 @@ import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CLASSIC, classicParts, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
 import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
-import { embedStills } from './scripts/embed-stills.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
 import { compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
 import { learnPages } from './scripts/learn-pages.ts';
@@ -19,6 +18,7 @@ import { quickJS } from './scripts/quickjs.mjs';
 import { recordedStart } from './scripts/recorded-start.ts';
 import { releasedLessonScripts } from './scripts/released-lessons.ts';
 import { writeSingleFile } from './scripts/single-file.ts';
+import { stills } from './scripts/stills.ts';
 import { resultsOf, unitTests } from './scripts/suites.ts';
 import { LESS_BACKGROUND_WORK } from './scripts/v8-flags.mjs';
 
@@ -79,7 +79,7 @@ export default defineConfig(({ command }) => ({
     lessonFiles(),
     releasedLessonScripts(),
     learnPages(),
-    embedStills(),
+    stills(),
     recordedStart(),
     patientImports(),
     compileHints(),

@@ -154,3 +154,15 @@ test('"Skip to the result" stays under the pointer while steps are listed', { ta
     .toContainEqual(expect.stringContaining(say('cluster/steps.pods-made.title', { pods: 3 })));
   expect(await skip.boundingBox()).toEqual(place);
 });
+
+test('a lesson shows its picture before its engine is there, and the stage then takes its place', async ({ page }) => {
+  const { release } = await hold(page, /engine\.worker/);
+  await page.goto('learn/services.html#1');
+  const still = page.locator('[data-still]');
+  const name = /shop-\w+-\w{5}/;
+  await expect(still).toContainText(name);
+  const pod = name.exec(await still.locator('text', { hasText: name }).first().innerHTML())?.[0];
+  release();
+  await expect(still).toHaveCount(0);
+  await expect(page.locator(`[data-part="Pod/default/${pod}"]`)).toBeVisible();
+});

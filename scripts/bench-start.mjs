@@ -8,10 +8,10 @@ const PATIENCE_MS = 60_000;
 const SETTLING_MS = 20_000;
 const WATCHED_MS = 10_000;
 
-/** `box` is a part of the page's picture. An embed has a still picture from the start. */
+/** `box` is a part of the page's picture. An embed has a still picture from the start, and a lesson's still counts. */
 const PAGES = {
   'free-play': { address: 'index.html?shop', box: '[data-part^="Pod/default/shop"]', setUpMs: 43_000 },
-  lesson: { address: 'learn/first-pod.html#1', box: '.react-flow [data-part]' },
+  lesson: { address: 'learn/first-pod.html#1', box: '[data-still] g, .react-flow [data-part]' },
   embed: { address: 'embed.html?autoplay=1' },
 };
 

@@ -153,8 +153,9 @@ function withBoot(html: string, attributes: string): string {
     .replace('</head>', `${linkTo('session')}$&`);
 }
 
-/** Pictures for previews of links, and what only an embed needs. */
-const NOT_KEPT = /\.png$|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab|offline)\.js$/;
+/** Pictures for previews of links, those that only shorten a download, and what only an embed needs. */
+const NOT_KEPT =
+  /\.png$|^learn\/stills\/|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab|offline)\.js$/;
 
 export const filesForOffline = (outDir: string): string[] =>
   readdirSync(outDir, { recursive: true, encoding: 'utf8' })

@@ -1,4 +1,4 @@
-/** The first step of each scenario, as the engine tells it and the map draws it. embed-stills.ts runs this. */
+/** The first step of each scenario, as the engine tells it and the map draws it. stills.ts runs this. */
 
 import { createCluster, Lookahead } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
@@ -17,6 +17,9 @@ import { pictureOf } from '../src/ui/pages/embed/player/picture-of.ts';
 import { touchableDrawingOf } from '../src/ui/pages/embed/player/still-drawing.ts';
 import { PAGE_TRANSLATION } from '../src/words/catalogue.ts';
 import { beatText } from '../src/words/index.ts';
+
+// The build bundles the engine once for both.
+export { drawingsOf, openingsOf } from './lesson-openings.ts';
 
 /** What a lesson shows that has no picture of its own. */
 const EMPTY: Readonly<Record<string, Stop>> = { empty: { name: '' }, workers: { name: '', show: ['workers'] } };

@@ -338,3 +338,7 @@ export function viewAt({ stops }: Lesson, index: number): string | undefined {
   if (stops.every(({ view, question }) => (view ?? question?.evidence?.view) === undefined)) return undefined;
   return stops.slice(0, index + 1).findLast(({ view }) => view !== undefined)?.view ?? 'machines';
 }
+
+/** The ids of the controls that a stop allows in its picture, which may end in `*`. */
+export const controlsOf = (stop: Stop | undefined): readonly string[] =>
+  stop?.touch === true ? ['*'] : stop?.touch || [];

@@ -1,6 +1,6 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../../lessons/format/calls.ts';
-import { type Lesson, objectsAt, shownAt, viewAt } from '../../lessons/format/lesson.ts';
+import { controlsOf, type Lesson, objectsAt, shownAt, viewAt } from '../../lessons/format/lesson.ts';
 import type { Flaw } from '../../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
 import { withOnly } from '../../model/objects/only-objects.ts';
@@ -40,7 +40,7 @@ export class PictureCheck implements Observer {
     const report = (found: readonly Flaw[]): void => {
       for (const [path, what] of found) this.flaws.push([`stops[${index}].${path}`, what]);
     };
-    const touch = stop.touch === true ? ['*'] : stop.touch || [];
+    const touch = controlsOf(stop);
     const address = filled(viewAt(lesson, index) ?? '', names);
     if (
       !(address.startsWith('idea/') || (isMap(address) && touch.length > 0)) ||

@@ -1,5 +1,5 @@
 /** What the picture of an embed shows and offers, before Play and after it. */
-import type { Stop } from '../../../lessons/format/lesson.ts';
+import { controlsOf, type Stop } from '../../../lessons/format/lesson.ts';
 import type { Guidance } from '../../../scene/kit/focus.ts';
 
 const CONTROLS = ['plug/*', 'scale-up/*', 'scale-down/*', 'fault/*', 'repair/*'];
@@ -13,6 +13,5 @@ export const isExercise = (stop: Stop | undefined): boolean => (stop?.goal ?? st
 
 /** In an exercise, its author says which controls work. */
 export function guidanceAt(stop: Stop | undefined): Guidance {
-  const allowed = stop?.touch === true ? ['*'] : stop?.touch || [];
-  return { touch: isExercise(stop) ? allowed : CONTROLS, hasNote: false, isSilent: false, isInFrame: true };
+  return { touch: isExercise(stop) ? controlsOf(stop) : CONTROLS, hasNote: false, isSilent: false, isInFrame: true };
 }

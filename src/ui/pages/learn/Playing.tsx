@@ -3,8 +3,9 @@ import { createWorkerSource } from '../../../client/client.ts';
 import { type Lesson, viewAt } from '../../../lessons/format/lesson.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
 import { keepWork } from '../../features/runs/keep.ts';
-import { addressNow } from '../../features/runs/kept.ts';
+import { addressNow, workToResume } from '../../features/runs/kept.ts';
 import { Boundary, ReloadButton } from '../../kit/failures/Boundary.tsx';
+import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { askedVersion } from '../../lessons/player/asked-version.ts';
 import { prepareLesson } from '../../lessons/player/first-stop.ts';
@@ -31,6 +32,8 @@ import { BackToLearn } from './step/Frame.tsx';
 import { Progress } from './step/Progress.tsx';
 import { Spoken } from './step/Spoken.tsx';
 import { Step } from './step/Step.tsx';
+import { Still } from './step/Still.tsx';
+import { hasStill } from './step/stills.ts';
 import { TEXT } from './text.ts';
 import { Unfinished } from './Unfinished.tsx';
 
@@ -75,6 +78,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
   const hasProblems = useLesson(({ problems }) => problems.length > 0);
   const failure = usePlayback(({ missing, stopped }) => missing ?? stopped);
   const [isOver, setIsOver] = useState(false);
+  const [stillId] = useState(() => (beginsAsDrawn(data) ? data.id : undefined));
   const finish = useCallback(() => setIsOver(true), []);
   useEffect(() => {
     const leave = lessonStore(session).subscribe(keepPlace);
@@ -150,6 +154,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
             </>
           }
           beforeGoal={<Groundwork data={data} lesson={lesson} />}
+          still={stillId && lesson === source && <Still id={stillId} />}
           afterGoal={<NextLesson data={data} />}
           onFinish={finish}
           onAfresh={afresh}
@@ -162,6 +167,15 @@ function PlayedLesson({ data, source }: PlayingProps) {
     </>
   );
 }
+
+/** Whether the page opens at the picture that the build has drawn. The development server and orrery.html have none. */
+const beginsAsDrawn = ({ lesson }: PageData): boolean =>
+  !(import.meta.env.DEV || SINGLE_FILE_SITE) &&
+  lesson !== undefined &&
+  hasStill(lesson) &&
+  stopOfAddress() === 0 &&
+  seedOfAddress() === undefined &&
+  workToResume() === undefined;
 
 /** In a chapter of the course the address alone says where the reader is. */
 const needsKeeping = (state: LessonState): boolean =>

@@ -44,10 +44,12 @@ interface StepProps extends Leading {
   readonly heading?: string;
   /** A link below the introduction of a challenge that is still open. */
   readonly beforeGoal?: ReactNode;
+  /** The picture of the first step, until the cluster is there. */
+  readonly still?: ReactNode;
 }
 
 /** The present step of a lesson, a chapter, a path, a challenge or homework. */
-export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepProps) {
+export function Step({ lesson, header, heading, beforeGoal, still, ...leading }: StepProps) {
   const session = useSession();
   const state = useLesson((all) => all);
   const index = state.preparing ?? state.index;
@@ -105,15 +107,15 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
       isDocked={tools.isDocked}
       below={(tools.isSplit || tools.isDocked) && panels}
       over={
-        isSet &&
         !leading.homework && (
           <>
-            {stop.goal && state.phase !== 'reached' && !tools.isDocked && (
+            {index === 0 && state.problems.length === 0 && still}
+            {isSet && stop.goal && state.phase !== 'reached' && !tools.isDocked && (
               <div className={styles.aims}>
                 <Aims stop={stop} />
               </div>
             )}
-            <Win key={index} />
+            {isSet && <Win key={index} />}
           </>
         )
       }

@@ -1,7 +1,7 @@
 import { lazy, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
-import { shownAt } from '../../../../lessons/format/lesson.ts';
+import { controlsOf, shownAt } from '../../../../lessons/format/lesson.ts';
 import { type LessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
 import { hasShopAt } from '../../../../lessons/format/tasks.ts';
 import { FIRST_VIEW, isLessonMap } from '../../../../model/view-addresses.ts';
@@ -129,8 +129,7 @@ function useGuidance(isAside: boolean): void {
   const isSilent = useLesson(isAsking);
   const crop = useCrop();
   useEffect(() => {
-    const allowed = stop && isWorkedOn(stop) && !isSilent && !isAside && stop.touch;
-    const touch = allowed === true ? ['*'] : allowed || [];
+    const touch = stop && isWorkedOn(stop) && !isSilent && !isAside ? controlsOf(stop) : [];
     session.view.setState({
       guided: {
         touch,

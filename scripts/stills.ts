@@ -1,16 +1,20 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { SCENARIO_NAMES } from '../src/ui/pages/embed/scenario-names.ts';
+import { stillScriptOf } from '../src/ui/pages/learn/step/stills.ts';
 import type { TranslationScope } from '../src/words/catalogue.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { bundle } from './bundled.ts';
 import { translationOf } from './catalogues.ts';
-import { lessonAt } from './lesson-files.ts';
+import { lessonAt, lessonPaths } from './lesson-files.ts';
 
-/** Makes the still pictures that embeds show before Play: a small script for each scenario, language and layout. */
-export function embedStills(): Plugin {
+/**
+ * Makes the still pictures that embeds show before Play, and lessons while their engine starts: a small script for each
+ * scenario or lesson, language and layout.
+ */
+export function stills(): Plugin {
   return {
-    name: 'embed-stills',
+    name: 'stills',
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     async generateBundle() {
@@ -20,6 +24,7 @@ export function embedStills(): Plugin {
       });
       const english = await load();
       const steps = english.firstSteps(lessons);
+      const openings = english.openingsOf(lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)]));
       const scope = globalThis as TranslationScope;
       for (const code of Object.keys(LANGUAGES)) {
         // A module takes its words when it is loaded, so each language gets a copy of the views.
@@ -31,6 +36,12 @@ export function embedStills(): Plugin {
             type: 'asset',
             fileName: `embed-stills/${code}-${name}.js`,
             source: `orreryStill=${JSON.stringify(picture)}`,
+          });
+        for (const [id, layout, drawing] of await own.drawingsOf(openings))
+          this.emitFile({
+            type: 'asset',
+            fileName: `learn/${stillScriptOf(id, code, layout)}`,
+            source: `lessonStill=${JSON.stringify(drawing)}`,
           });
       }
     },
