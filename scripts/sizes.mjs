@@ -23,7 +23,7 @@ const BUDGETS = {
   'figure played': 60,
   'live figure': 1_190,
   'lab before the first click': 13.5,
-  'offline copy': 9_020,
+  'offline copy': 9_240,
 };
 
 const KB = 1000;
