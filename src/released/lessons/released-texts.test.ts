@@ -74,9 +74,12 @@ const REWRITTEN: Lesson = { lesson: 2, revision: 1_000, title: 'Rewritten', stop
 it('homework from any released text, in any language, finds that text after a rewrite', async () => {
   const settable = all.filter(({ text }) => itemsOf(text.lesson).length > 0);
   expect(settable.filter(({ text }) => text.release === 'dbdfc09f')).toHaveLength(89);
+  const early = new Set(releases().flatMap(({ name, version }) => (version === '0.1.0' ? name : [])));
   for (const { id, text } of settable)
     for (const [language, of] of Object.entries(text.signatures)) {
-      const { lesson } = await versionOfHandIns(REWRITTEN, [fileOf(of)], async () => textsOf(id));
+      // Homework of today's releases also names its revision, which tells apart two texts with the same hashes.
+      const set = early.has(text.release) ? of : { ...of, revision: homeworkOf(text.lesson).of.revision };
+      const { lesson } = await versionOfHandIns(REWRITTEN, [fileOf(set)], async () => textsOf(id));
       const name = `${id} of ${text.release} in ${language}`;
       expect(playAlike(lesson, text.lesson), name).toBe(true);
       // Marking compares the hashes again, so the way to compute them must not change.
