@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { chooseInShareMenu } from './acts.ts';
 import { deploy } from './deploy.ts';
 import { findings } from './findings.ts';
 import { asReturning, deployWeb, typeLine, webService } from './free-play.ts';
@@ -99,6 +100,19 @@ test('a part that throws says so in its own place, and works after a retry', { t
   await button(page, say('failures.retry')).click();
   await typeLine(page, 'kubectl get deployments -o name');
   await expect(terminalOutput(page)).toContainText('deployment.apps/web');
+});
+
+test('closing the notice of a part that threw keeps that of a missing script', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?seed=1');
+  await deployAndRest(page);
+  await lose(page, /download-yaml/);
+  await chooseInShareMenu(page, say('commands.download-yaml'));
+  await expect(failure(page)).toContainText(say('failures.notLoaded'));
+  await page.evaluate('HTMLDialogElement.prototype.showModal = undefined');
+  await page.keyboard.press('n');
+  const threw = failure(page).filter({ hasText: say('failures.threw') });
+  await threw.getByRole('button', { name: say('failures.close') }).click();
+  await expect(failure(page)).toContainText(say('failures.notLoaded'));
 });
 
 test("an embed's player and engine are asked for again, and a diagram that throws is tried again", {

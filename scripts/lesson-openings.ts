@@ -2,12 +2,10 @@
 
 import { createCluster, type SimulatedCluster } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
-import { isWorkedOn } from '../src/lessons/format/homework.ts';
-import { controlsOf, type Lesson, objectsAt, shownAt, viewAt } from '../src/lessons/format/lesson.ts';
-import { isHandsOn } from '../src/lessons/format/tasks.ts';
+import { type Lesson, shownAt, viewAt } from '../src/lessons/format/lesson.ts';
+import { guidanceOf, hidesEarlierCommands, narrowingAt } from '../src/lessons/format/stop-picture.ts';
 import { enter } from '../src/lessons/play/stops.ts';
 import { stopDataOf } from '../src/lessons/walk/visits.ts';
-import { withOnly } from '../src/model/objects/only-objects.ts';
 import { stepHostOf } from '../src/runs/steps/performer.ts';
 import { type Drawing, stillDrawingOf } from '../src/scene/figure/drawing.ts';
 import type { Focus } from '../src/scene/kit/focus.ts';
@@ -37,20 +35,18 @@ export function openingsOf(lessons: readonly (readonly [id: string, lesson: Less
       const { at } = enter(stepHostOf(cluster), stopData);
       cluster.publish();
       const { stop } = stopData;
-      const objects = objectsAt(lesson, 0);
-      const isNarrowed = objects !== undefined || isHandsOn(lesson);
-      const touch = isWorkedOn(stop) ? controlsOf(stop) : [];
+      const narrow = narrowingAt(lesson, 0);
       const focus: Focus = {
-        guided: { touch, hasNote: false, isSilent: false, isBesideTask: true },
+        guided: guidanceOf(stop),
         only: shownAt(lesson, 0),
         points: stop.look,
         choices: stop.choices,
-        commandsFrom: at,
+        commandsFrom: hidesEarlierCommands(stop) ? at : undefined,
         hasControls: false,
         isLive: true,
-        isNarrowed,
+        isNarrowed: narrow !== undefined,
       };
-      const watched = { cluster, state: isNarrowed ? withOnly(state, objects) : state };
+      const watched = { cluster, state: narrow?.(state) ?? state };
       return { id, address: viewAt(lesson, 0) as string, watched, focus };
     });
 }

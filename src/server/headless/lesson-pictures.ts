@@ -1,9 +1,9 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../../lessons/format/calls.ts';
-import { controlsOf, type Lesson, objectsAt, shownAt, viewAt } from '../../lessons/format/lesson.ts';
+import { controlsOf, type Lesson, shownAt, viewAt } from '../../lessons/format/lesson.ts';
+import { narrowingAt } from '../../lessons/format/stop-picture.ts';
 import type { Flaw } from '../../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
-import { withOnly } from '../../model/objects/only-objects.ts';
 import { isNamed } from '../../model/shown-parts.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { isLessonMap, isMap, isViewAddress } from '../../model/view-addresses.ts';
@@ -56,7 +56,7 @@ export class PictureCheck implements Observer {
     const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
     const look = ({ cluster, state }: WatchedCluster = this.#watched): void => {
       cluster.publish();
-      const shown = { cluster, state: stop.goal ? state : withOnly(state, objectsAt(lesson, index)) };
+      const shown = { cluster, state: narrowingAt(lesson, index)?.(state) ?? state };
       for (const { size, moments } of rooms) moments.push(answered(view, shown, focus, size).boxes);
     };
     const flawsSoFar = (): Flaw[] =>

@@ -1,13 +1,13 @@
 /** Finds out how a lesson's tasks are done with the controls of its pictures, by trying them in copies of the cluster. */
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import { type Lesson, objectsAt, shownAt, type Task, viewAt } from '../../lessons/format/lesson.ts';
+import { controlsOf, type Lesson, shownAt, type Task, viewAt } from '../../lessons/format/lesson.ts';
 import { filesAt } from '../../lessons/format/stop-files.ts';
+import { narrowingAt } from '../../lessons/format/stop-picture.ts';
 import { isForPicture, type TaskMark } from '../../lessons/format/tasks.ts';
 import { variablesOf } from '../../lessons/format/variation.ts';
 import { solveTasks, tickTasks } from '../../lessons/mark/tasks.ts';
 import { enter, play } from '../../lessons/play/stops.ts';
-import { withOnly } from '../../model/objects/only-objects.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { isLessonMap } from '../../model/view-addresses.ts';
@@ -56,16 +56,12 @@ export async function movesOf(lesson: Lesson, seed = 1): Promise<StopMoves[]> {
     if (stop.touch && stop.tasks) {
       const address = filled(viewAt(lesson, i) ?? '', names);
       const view = await loadView(address);
-      const guided = {
-        touch: stop.touch === true ? ['*'] : stop.touch,
-        hasNote: false,
-        isSilent: false,
-        isBesideTask: isLessonMap(address),
-      };
+      const guided = { touch: controlsOf(stop), hasNote: false, isSilent: false, isBesideTask: isLessonMap(address) };
+      const narrow = narrowingAt(lesson, i);
       const draw: Draw = ({ cluster, state }, choices) => {
         cluster.publish();
         const focus = { guided, choices: { ...stop.choices, ...choices }, only: shownAt(lesson, i), isLive: true };
-        return answered(view, { cluster, state: withOnly(state, objectsAt(lesson, i)) }, focus, ROOM).boxes;
+        return answered(view, { cluster, state: narrow?.(state) ?? state }, focus, ROOM).boxes;
       };
       found.push({ stop: i, tasks: solve(host.cluster, tasks, draw, (task) => isForPicture(stop, task)) });
     }

@@ -273,14 +273,17 @@ function isInOrder(merged: readonly unknown[], patch: readonly unknown[], mergeK
   return true;
 }
 
-/** Whether a patch only changes some elements where they are, as most patches of a status do. */
+/** The search for repeated keys below is quadratic, so it saves time only in a short list. */
+const SHORT_LIST = 16;
+
+/** Whether a patch only changes some elements of a short list where they are, as most patches of a status do. */
 function keepsOrder(
   merged: readonly unknown[],
   patch: readonly unknown[],
   server: readonly unknown[],
   mergeKey: string | undefined,
 ): boolean {
-  if (mergeKey === undefined || !isInOrder(merged, server, mergeKey)) return false;
+  if (mergeKey === undefined || merged.length > SHORT_LIST || !isInOrder(merged, server, mergeKey)) return false;
   let named = 0;
   for (let i = 0; i < merged.length; i++) {
     const id = idOf(merged[i], mergeKey);

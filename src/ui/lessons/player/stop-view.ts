@@ -1,8 +1,7 @@
 /** Keeps the stage on what the present stop of a lesson shows. */
-import { objectsAt, shownAt } from '../../../lessons/format/lesson.ts';
-import { isHandsOn } from '../../../lessons/format/tasks.ts';
+import { shownAt } from '../../../lessons/format/lesson.ts';
+import { hidesEarlierCommands, narrowingAt } from '../../../lessons/format/stop-picture.ts';
 import { viewOfStop } from '../../../lessons/walk/visits.ts';
-import { withOnly } from '../../../model/objects/only-objects.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { direct } from '../../session/direction.ts';
 import type { Session } from '../../session/session.ts';
@@ -29,10 +28,7 @@ export function followLesson(session: Session): void {
       only: lesson && shownAt(lesson, index),
       points,
       touch: typeof stop?.touch === 'object' ? stop.touch : undefined,
-      commandsFrom:
-        (stop?.goal ?? stop?.tasks ?? stop?.prepare ?? stop?.choices?.cards) === undefined
-          ? undefined
-          : now.visits[index]?.at,
+      commandsFrom: hidesEarlierCommands(stop) ? now.visits[index]?.at : undefined,
       outlined: evidenceOf(now)?.look,
       says: lead === undefined ? undefined : { lead },
     });
@@ -55,7 +51,5 @@ export function viewOf(now: LessonState): string | undefined {
 /** Leaves out the objects that the present stop is not about, in Learn and on a slide. */
 export function narrowingOf(session: Session): View['narrow'] {
   const { lesson, index } = lessonStore(session).getState();
-  const objects = lesson && objectsAt(lesson, index);
-  const isNarrowed = objects !== undefined || (lesson && isHandsOn(lesson) && !lesson.stops[index]?.goal);
-  return isNarrowed ? (state) => withOnly(state, objects) : undefined;
+  return lesson && narrowingAt(lesson, index);
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Stop } from '../../../../lessons/format/lesson.ts';
+import { controlsOf, type Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
@@ -24,8 +24,7 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   const isLivePlay = useLesson(isLive);
   const crop = useCrop();
   useEffect(() => {
-    const allowed = stop === undefined || (!isSilent && stop.touch);
-    const touch = allowed === true ? ['*'] : allowed || [];
+    const touch = stop === undefined ? ['*'] : controlsOf(isSilent ? undefined : stop);
     session.view.setState({
       guided: { touch, hasNote: false, isSilent, crop, isPresented: true, isPlaying, leftBySlides },
       narrow: stop && narrowingOf(session),

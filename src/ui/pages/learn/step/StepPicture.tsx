@@ -1,8 +1,8 @@
 import { lazy, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { isWorkedOn } from '../../../../lessons/format/homework.ts';
-import { controlsOf, shownAt } from '../../../../lessons/format/lesson.ts';
+import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { type LessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
+import { guidanceOf } from '../../../../lessons/format/stop-picture.ts';
 import { hasShopAt } from '../../../../lessons/format/tasks.ts';
 import { FIRST_VIEW, isLessonMap } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
@@ -129,17 +129,9 @@ function useGuidance(isAside: boolean): void {
   const isSilent = useLesson(isAsking);
   const crop = useCrop();
   useEffect(() => {
-    const touch = stop && isWorkedOn(stop) && !isSilent && !isAside ? controlsOf(stop) : [];
+    const guided = guidanceOf(stop);
     session.view.setState({
-      guided: {
-        touch,
-        hasNote: stop?.nudge === true,
-        isSilent,
-        crop,
-        isBesideTask: true,
-        wrongPage: stop?.wrongPage,
-        hasChart: stop?.outage !== undefined,
-      },
+      guided: { ...guided, touch: isSilent || isAside ? [] : guided.touch, isSilent, crop },
       narrow: isAside ? undefined : narrowingOf(session),
     });
     return () => session.view.setState({ guided: undefined, narrow: undefined });
