@@ -111,7 +111,7 @@ test('closing the notice of a part that threw keeps that of a missing script', {
   await page.evaluate('HTMLDialogElement.prototype.showModal = undefined');
   await page.keyboard.press('n');
   const threw = failure(page).filter({ hasText: say('failures.threw') });
-  await threw.getByRole('button', { name: say('failures.close') }).click();
+  await threw.getByRole('button', { name: say('failures.close') }).press('Enter');
   await expect(failure(page)).toContainText(say('failures.notLoaded'));
 });
 

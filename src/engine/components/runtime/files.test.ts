@@ -109,5 +109,5 @@ it('files on the laptop have modes and an owner too', () => {
 
 it('a script that comes earlier in PATH hides a shell of the same name', () => {
   const write = `printf "#!/bin/sh\\necho wrapped\\n" > /usr/local/bin/bash; chmod +x /usr/local/bin/bash`;
-  expect(run(`ssh kind-worker2 'bash -c "echo plain"; ${write}; bash -c "echo plain"'`)).toBe('plain\nwrapped');
+  expect(run(`ssh kind-worker 'bash -c "echo plain"; ${write}; bash -c "echo plain"'`)).toBe('plain\nwrapped');
 });
