@@ -59,7 +59,10 @@ function watchClick(button, command) {
     await new Promise((resolve) => setTimeout(resolve));
     return performance.now();
   };
-  const isFirstStep = () => document.querySelector(skip)?.parentElement.textContent.startsWith('1 of ');
+  // The number of steps is added only when the whole story is known.
+  const isFirstStep = () =>
+    /^(Step 1|1 of \d+)$/.test(document.querySelector(skip)?.parentElement.firstChild.textContent) &&
+    document.querySelector('[data-sentence] [aria-live]').textContent !== '';
   if (isFirstStep()) throw new Error('Another story has just begun.');
   const measure = async ({ timeStamp }) => {
     const [acknowledgedAt, storyAt] = await Promise.all([

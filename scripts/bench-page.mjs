@@ -88,6 +88,7 @@ async function pageInOwnBrowser() {
 /** The page with a manifest in the editor, not applied yet; `apply` applies it. */
 async function openWith(page, query, replicas) {
   await page.goto(new URL(`index.html?seed=1&workers=10&${query}`, base).href);
+  await page.getByRole('button', { name: /^API server, running/ }).waitFor();
   await page.keyboard.press('y');
   const editor = page.getByRole('textbox', { name: 'Manifest' });
   await editor.fill(

@@ -100,13 +100,12 @@ async function meter(page) {
 function tellNext(settlingMs) {
   const band = document.querySelector('section:has([data-sentence])');
   const key = [...band.querySelectorAll('button')].find(({ textContent }) => textContent === 'Next');
-  const read = () => band.querySelector('[data-sentence] > p:not(:has(> b), [aria-live])').textContent;
-  const place = key.parentElement.querySelector('span');
-  const before = place.textContent;
+  const read = () => band.querySelector('[data-sentence] [aria-live]').textContent;
+  const place = () => /\d+/.exec(key.parentElement.previousElementSibling.textContent)[0];
+  const before = place();
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
-      // While a step's messages are on their way, it only says where to look.
-      if (place.textContent === before || read().startsWith('Watch ')) return;
+      if (place() === before) return;
       observer.disconnect();
       setTimeout(resolve, settlingMs, read());
     });
