@@ -46,9 +46,11 @@ export function street(area: Rect, percent: number, isEndless = false, words?: D
     ];
   });
   const hasSun = (isTall || (isEndless && unit > 1)) && percent === 100;
+  // A tall street has the users' button in its right corner.
+  const sunX = isTall ? x + 84 * unit : right(area) - 84 * unit;
   return ornament([
     box(sky, { radius: 20, fill: mix(isWet ? STORM : SKY, 15) }),
-    hasSun && disc(point(right(area) - 84 * unit, y + 34 * unit), 22 * unit, { fill: SUN }),
+    hasSun && disc(point(sunX, y + 34 * unit), 22 * unit, { fill: SUN }),
     heights.map((one, i) => house(rect(x + 12 + i * pitch, ground - one, pitch - 6, one + 4), i, isTall ? 1 : 0.5)),
     further.toReversed(),
     [
