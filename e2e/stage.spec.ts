@@ -139,6 +139,26 @@ test.describe('with motion', () => {
     await expect.poll(states).toEqual(['running']);
   });
 
+  test('requests that set off together share an end, and each vanishes when it arrives', { tag: '@long' }, async ({
+    page,
+  }) => {
+    await page.goto('index.html?shop');
+    const opacities = (): Promise<string[] | undefined> =>
+      page.locator('[data-beads] > div').evaluateAll((beads) => {
+        for (const bead of beads) {
+          const [animation] = bead.getAnimations();
+          const arrivesAt = Number(bead.dataset.arrivesAt);
+          if (!animation || Number(animation.effect?.getTiming().duration) < arrivesAt + 200) continue;
+          return [-100, 100].map((ms) => {
+            animation.currentTime = arrivesAt + ms;
+            return getComputedStyle(bead).opacity;
+          });
+        }
+        return undefined;
+      });
+    await expect.poll(opacities).toEqual(['1', '0']);
+  });
+
   test('in the Apps view, requests travel on their wires, stand still with time, and follow the zoom', {
     tag: '@long',
   }, async ({ page }) => {

@@ -16,6 +16,13 @@ const OLDEST_MS = 6_000;
 /** At rest beads move 30 times a second, and all at once, so that the browser draws only half of its frames. */
 const RESTING_STEP_MS = 1000 / 30;
 
+/** The real time after which a bead sets off, and after which it arrives. */
+interface Trip {
+  readonly bead: PipeBead;
+  readonly from: number;
+  readonly to: number;
+}
+
 interface BeadLayerProps {
   readonly beads: readonly PipeBead[];
   /** Beads stand still when the reader pauses, until the clock moves again. */
@@ -34,6 +41,7 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
     if (beads.length > 0) seen.current = new Set(beads.map(({ id }) => id));
     const holder = layer.current;
     if (holder === null || prefersReducedMotion()) return;
+    removeArrived(holder);
     removeStrays(holder, beads);
     const room = Math.min(MOST_BEADS - holder.childElementCount, MOST_BEADS / 2);
     const starting = room > 0 ? fresh.sort((one, other) => one.sentAt - other.sentAt).slice(-room) : [];
@@ -43,6 +51,7 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
     const spreadMs = isAtRest ? REDRAW_AT_REST_MS : SPREAD_MS;
     const starts = nextStarts.current;
     for (const [place, at] of starts) if (at < now) starts.delete(place);
+    const trips: Trip[] = [];
     for (const bead of starting) {
       const place = JSON.stringify(bead.points[0]);
       const wait = (starts.get(place) ?? now) - now;
@@ -50,8 +59,11 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
       const delay = Math.max(wait, Math.min(spreadMs, (bead.sentAt - first) / rate));
       const radii = Math.max(APART, pathOf(bead.points).length / bead.radius);
       starts.set(place, now + delay + (APART * beadMs(radii)) / radii);
-      run(holder, bead, delay, isAtRest);
+      trips.push({ bead, from: inSteps(delay), to: inSteps(delay) + inSteps(beadMs(radii)) });
     }
+    // Each start and end of an animation wakes the page's thread, so beads that set off together share both.
+    const duration = Math.max(...trips.map(({ to }) => to));
+    for (const trip of trips) run(holder, trip, duration, isAtRest);
   }, [beads, mirror, playback]);
   useEffect(() => {
     if (!stopsWithClock) return;
@@ -78,6 +90,14 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
   return <div ref={layer} className={styles.beads} data-beads="" />;
 }
 
+const inSteps = (ms: number): number => Math.round(ms / RESTING_STEP_MS) * RESTING_STEP_MS;
+
+/** Such a bead is invisible, and only waits for the others that set off with it. */
+function removeArrived(holder: HTMLElement): void {
+  for (const bead of [...holder.children] as HTMLElement[])
+    if (Number(bead.getAnimations()[0]?.currentTime) >= Number(bead.dataset.arrivesAt)) bead.remove();
+}
+
 const endOf = ({ points }: PipeBead): string => `${points.at(-1)?.x} ${points.at(-1)?.y}`;
 
 /** A bead goes when its way does. One that newer requests have only pushed out of the scene runs on. */
@@ -91,26 +111,25 @@ function removeStrays(holder: HTMLElement, beads: readonly PipeBead[]): void {
   }
 }
 
-function run(holder: HTMLElement, request: PipeBead, delay: number, isAtRest: boolean): void {
+function run(holder: HTMLElement, { bead: request, from, to }: Trip, duration: number, isAtRest: boolean): void {
   const { id, sentAt, points, radius, colour, isPulse } = request;
   const { lengths, length } = pathOf(points);
   if (!(length > 0)) return;
   const bead = holder.appendChild(document.createElement('div'));
-  Object.assign(bead.dataset, { id, sentAt, end: endOf(request) }, isPulse && { pulse: '' });
+  Object.assign(bead.dataset, { id, sentAt, end: endOf(request), arrivesAt: to }, isPulse && { pulse: '' });
   Object.assign(bead.style, { width: `${2 * radius}px`, height: `${2 * radius}px`, background: colour });
-  const frames = points.map(({ x, y }, i) => ({
+  const way = points.map(({ x, y }, i) => ({
     transform: `translate(${x - radius}px, ${y - radius}px)`,
-    offset: (lengths[i] ?? 0) / length,
+    offset: Math.min(1, (from + ((to - from) * (lengths[i] ?? 0)) / length) / duration),
     opacity: 1,
   }));
+  const waiting = { ...way[0], opacity: 0 };
+  const arrived = { ...way.at(-1), opacity: 0 };
   // Without a place of its own, it would be in the corner whenever no frame applies.
-  bead.style.transform = frames.at(-1)?.transform ?? '';
-  const steps = Math.round(beadMs(length / radius) / RESTING_STEP_MS);
-  const animation = bead.animate(frames, {
-    duration: steps * RESTING_STEP_MS,
-    delay: Math.round(delay / RESTING_STEP_MS) * RESTING_STEP_MS,
-    easing: isAtRest ? `steps(${steps})` : 'linear',
-  });
+  bead.style.transform = arrived.transform ?? '';
+  const frames = [{ ...waiting, offset: 0 }, waiting, ...way, arrived, { ...arrived, offset: 1 }];
+  const easing = isAtRest ? `steps(${Math.round(duration / RESTING_STEP_MS)})` : 'linear';
+  const animation = bead.animate(frames, { duration, easing });
   const now = Number(document.timeline.currentTime);
   if (isAtRest) animation.startTime = now - (now % RESTING_STEP_MS);
   animation.onfinish = () => bead.remove();
