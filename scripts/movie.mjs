@@ -6,8 +6,7 @@ import { serve } from '../bin/serve.mjs';
 import { launchOptions } from './browser.mjs';
 
 const PATH = 'docs/images/story.gif';
-/** About a tenth above its size. Pods that travel and grow change much of each frame. */
-const MOST_BYTES = 2_550_000;
+const MOST_BYTES = 2_000_000;
 const WINDOW = { width: 1200, height: 720 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
