@@ -1,7 +1,7 @@
 import { defineConfig, devices } from '@playwright/test';
 import { RETURNING } from './e2e/returning.ts';
-import { launchOptions } from './scripts/browser.mjs';
-import { browserFilter, browserTests, resultsOf } from './scripts/suites.ts';
+import { launchOptions } from './scripts/run/browser.mjs';
+import { browserFilter, browserTests, resultsOf } from './scripts/test/suites.ts';
 
 // Not the port of `npm start`: with that still running, the tests would talk to the wrong server.
 const port = Number(process.env.E2E_PORT ?? 4174);

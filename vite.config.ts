@@ -3,24 +3,24 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { CLASSIC, classicParts, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
-import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
-import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
-import { compileHints, firstLoadChunks } from './scripts/first-load-chunks.ts';
-import { learnPages } from './scripts/learn-pages.ts';
-import { lessonFiles } from './scripts/lesson-files.ts';
-import { collectLicences, writeLicences } from './scripts/licences.mjs';
-import { LongestFirst } from './scripts/longest-first.ts';
-import { patientImports } from './scripts/patient-imports.ts';
-import { CONTENT_SECURITY_POLICY } from './scripts/policy.ts';
-import { quickSpreads } from './scripts/quick-spreads.mjs';
-import { quickJS } from './scripts/quickjs.mjs';
-import { recordedStart } from './scripts/recorded-start.ts';
-import { releasedLessonScripts } from './scripts/released-lessons.ts';
-import { writeSingleFile } from './scripts/single-file.ts';
-import { stills } from './scripts/stills.ts';
-import { resultsOf, unitTests } from './scripts/suites.ts';
-import { LESS_BACKGROUND_WORK } from './scripts/v8-flags.mjs';
+import { CLASSIC, classicParts, offlineFiles, withoutCors } from './scripts/build/classic-scripts.ts';
+import { compiledMessages, languageScripts } from './scripts/build/compiled-messages.ts';
+import { ENGINE_SCRIPTS } from './scripts/build/engine-parts.ts';
+import { compileHints, firstLoadChunks } from './scripts/build/first-load-chunks.ts';
+import { learnPages } from './scripts/build/learn-pages.ts';
+import { collectLicences, writeLicences } from './scripts/build/licences.mjs';
+import { patientImports } from './scripts/build/patient-imports.ts';
+import { CONTENT_SECURITY_POLICY } from './scripts/build/policy.ts';
+import { recordedStart } from './scripts/build/recorded-start.ts';
+import { writeSingleFile } from './scripts/build/single-file.ts';
+import { stills } from './scripts/build/stills.ts';
+import { quickSpreads } from './scripts/run/quick-spreads.mjs';
+import { quickJS } from './scripts/run/quickjs.mjs';
+import { LESS_BACKGROUND_WORK } from './scripts/run/v8-flags.mjs';
+import { LongestFirst } from './scripts/test/longest-first.ts';
+import { resultsOf, unitTests } from './scripts/test/suites.ts';
+import { lessonFiles } from './scripts/texts/lesson-files.ts';
+import { releasedLessonScripts } from './scripts/texts/released-lessons.ts';
 
 /**
  * In a sandboxed frame WebKit matches nothing with 'self' (its bug 316847), and the build does not know where it will be
@@ -59,7 +59,7 @@ const LOADED_BY_NODE = process.argv.includes('run') &&
       ...LESS_BACKGROUND_WORK,
       '--enable-source-maps',
       '--import',
-      new URL('scripts/load-source.mjs', import.meta.url).href,
+      new URL('scripts/run/load-source.mjs', import.meta.url).href,
     ],
     server: { deps: { external: [/\/src\/(engine|model|words)\/.*(?<!\.test)\.ts$/] } },
   };
@@ -92,7 +92,7 @@ export default defineConfig(({ command }) => ({
   define: { ORRERY_PACKAGE: JSON.stringify({ version, tracker: bugs?.url ?? bugs }) },
   worker: ENGINE_SCRIPTS,
   build: {
-    // A font or a script inside a data: address is what scripts/policy.ts refuses.
+    // A font or a script inside a data: address is what scripts/build/policy.ts refuses.
     assetsInlineLimit: 0,
     // Browsers without `modulepreload` load the same modules a little later.
     modulePreload: { polyfill: false },
@@ -130,7 +130,7 @@ export default defineConfig(({ command }) => ({
   }),
   test: {
     environment: 'node',
-    setupFiles: ['scripts/test-setup.ts'],
+    setupFiles: ['scripts/test/test-setup.ts'],
     // Vitest empties style sheets, but exported pictures take their colours from one.
     css: { include: /\?raw$/ },
     // Where Vitest loads the engine itself, QuickJS has to pass through its plugin.

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { apiReport, REPORT } from '../scripts/api-report.mjs';
+import { apiReport, REPORT } from '../scripts/generate/api-report.mjs';
 
 // It needs no browser, but it does need the build.
 test("the package's public API is what the committed report says", () => {

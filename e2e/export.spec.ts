@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { BufferSource, Input, MP4, WEBM } from 'mediabunny';
-import { lessonAt } from '../scripts/lesson-files.ts';
+import { lessonAt } from '../scripts/texts/lesson-files.ts';
 import { chooseInShareMenu } from './acts.ts';
 import { skipToResult, storyPlace } from './bars.ts';
 import { findings } from './findings.ts';

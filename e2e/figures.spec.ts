@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { load } from 'js-yaml';
 import { launch } from 'puppeteer-core';
-import { findFirefox, findWebKitDriver } from '../scripts/browser.mjs';
+import { findFirefox, findWebKitDriver } from '../scripts/run/browser.mjs';
 import { blocksInMarkdown } from '../src/server/figures/blocks.ts';
 import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { button, commandLine, object } from './locators.ts';

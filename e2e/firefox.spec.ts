@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { findFirefox } from '../scripts/browser.mjs';
+import { findFirefox } from '../scripts/run/browser.mjs';
 import { type Firefox, launchFirefox } from './firefox.ts';
 import {
   applyManifest,

@@ -5,7 +5,7 @@
 
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import type { Stop } from '../src/lessons/format/lesson.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
 import { type Files, filled, type Step } from '../src/model/steps/steps.ts';

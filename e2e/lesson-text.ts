@@ -1,6 +1,6 @@
 /** The texts of the built-in lessons as the page shows them, so that rewording a lesson breaks no browser test. */
 import { readFileSync } from 'node:fs';
-import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import type { Lesson, Stop } from '../src/lessons/format/lesson.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
 import { filled } from '../src/model/steps/steps.ts';

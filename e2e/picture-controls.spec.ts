@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
 import { filled } from '../src/model/steps/steps.ts';
 import type { Move, StopMoves } from '../src/server/headless/picture-moves.ts';
@@ -50,7 +50,7 @@ const PATHS = lessonPaths().filter((one) => WANTED.test(one) && !one.includes('/
 let printed: readonly string[] | undefined;
 
 function movesIn(path: string): StopMoves[] {
-  const script = ['scripts/run-ts.mjs', 'scripts/picture-moves.ts', ...PATHS];
+  const script = ['scripts/run/run-ts.mjs', 'scripts/test/picture-moves.ts', ...PATHS];
   printed ??= execFileSync(process.execPath, script, { encoding: 'utf8' }).split('\n');
   return JSON.parse(printed[PATHS.indexOf(path)] as string);
 }

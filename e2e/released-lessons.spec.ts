@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { lessonAt } from '../scripts/lesson-files.ts';
-import { releasedTextsOf } from '../scripts/released-lessons.ts';
+import { lessonAt } from '../scripts/texts/lesson-files.ts';
+import { releasedTextsOf } from '../scripts/texts/released-lessons.ts';
 import { say } from './words.ts';
 
 const FOLDER = 'src/released/testdata/lessons/';

@@ -1,4 +1,4 @@
-import { findWebKitDriver } from '../scripts/browser.mjs';
+import { findWebKitDriver } from '../scripts/run/browser.mjs';
 import type { OtherBrowser } from './other-browser.ts';
 import {
   applyManifest,

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { messageAt } from '../e2e/words.ts';
-import { cataloguesOf, messagesOf } from '../scripts/catalogues.ts';
+import { cataloguesOf, messagesOf } from '../scripts/texts/catalogues.ts';
 
 const SOURCES = readdirSync('e2e', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.ts'))

@@ -25,7 +25,7 @@ it('no text file has the markers of a merge conflict', () => {
 });
 
 it('the scripts that no type check reads name only source files that exist', () => {
-  const named = readdirSync(`${ROOT}scripts`)
+  const named = readdirSync(`${ROOT}scripts`, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.mjs'))
     .flatMap((name) => read(`scripts/${name}`).match(/\bsrc\/[\w./-]+\.tsx?\b/g) ?? []);
   expect(named).toContain('src/client/export/gif.ts');

@@ -13,7 +13,7 @@ import { readFileSync } from 'node:fs';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readArguments } from '../bin/arguments.mjs';
-import { manualPages } from '../scripts/site/contents.ts';
+import { manualPages } from '../scripts/manual/contents.ts';
 import * as library from './engine/index.ts';
 import { run as check } from './server/commands/check.ts';
 import { run as drill } from './server/commands/drill.ts';

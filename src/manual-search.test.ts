@@ -1,10 +1,10 @@
 /** The ranking of the manual's search: its rules on small sections, and readers' queries on the real manual. */
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
-import { manualPages, partsOf } from '../scripts/site/contents.ts';
-import { partOf } from '../scripts/site/layout.ts';
-import { manualRules } from '../scripts/site/markdown.ts';
-import { forSearch, readPage } from '../scripts/site/sections.ts';
+import { manualPages, partsOf } from '../scripts/manual/contents.ts';
+import { partOf } from '../scripts/manual/layout.ts';
+import { manualRules } from '../scripts/manual/markdown.ts';
+import { forSearch, readPage } from '../scripts/manual/sections.ts';
 import { type SearchSection, searchIn } from './ui/pages/manual/ranking.ts';
 
 it.each<[rule: string, query: string, worse: Partial<SearchSection>, better: Partial<SearchSection>]>([

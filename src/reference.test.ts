@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { referencePages } from '../scripts/reference/index.ts';
+import { referencePages } from '../scripts/generate/reference/index.ts';
 
 it.each(Object.entries(referencePages()))(
   'docs/reference/%s is up to date: `npm run reference` writes it',

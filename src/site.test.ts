@@ -1,11 +1,11 @@
-/** What scripts/site/ adds to the built site. e2e/manual.spec.ts uses the manual itself. */
+/** What scripts/manual/ adds to the built site. e2e/manual.spec.ts uses the manual itself. */
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { addressesOf, serve } from '../bin/serve.mjs';
-import { homeHeadings, type ManualPage, manualPages, pagesForEveryone, partsOf } from '../scripts/site/contents.ts';
-import { repositoryPage, withSiteLinks } from '../scripts/site/markdown.ts';
-import { announcePages, siteAddress } from '../scripts/site/previews.ts';
+import { homeHeadings, type ManualPage, manualPages, pagesForEveryone, partsOf } from '../scripts/manual/contents.ts';
+import { repositoryPage, withSiteLinks } from '../scripts/manual/markdown.ts';
+import { announcePages, siteAddress } from '../scripts/manual/previews.ts';
 import { IDEAS } from './model/view-addresses.ts';
 import { folderWith } from './server/commands/test-command.ts';
 

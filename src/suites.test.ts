@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { browserFilter, browserTests, CI, isListed, LONG, LONGEST, SUITES, unitTests } from '../scripts/suites.ts';
+import { browserFilter, browserTests, CI, isListed, LONG, LONGEST, SUITES, unitTests } from '../scripts/test/suites.ts';
 
 const ROOT = new URL('../', import.meta.url);
 
@@ -71,7 +71,7 @@ describe('the total of a CI run', () => {
     const folder = mkdtempSync(join(tmpdir(), 'results-'));
     for (const [name, report] of Object.entries(reports))
       writeFileSync(join(folder, `${name}.json`), JSON.stringify(report));
-    const { status, stdout } = spawnSync(process.execPath, ['scripts/sum-results.mjs', String(exitCode), folder]);
+    const { status, stdout } = spawnSync(process.execPath, ['scripts/test/sum-results.mjs', String(exitCode), folder]);
     rmSync(folder, { recursive: true });
     return [status, ...String(stdout).trim().split('\n').slice(-2)];
   }

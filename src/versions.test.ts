@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { COMMANDS, SERVERS } from '../bin/commands.mjs';
-import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { createCluster, restore } from './engine/index.ts';
 import { readFigure } from './figures/read.ts';
 import { readLesson } from './lessons/read/read.ts';

@@ -55,7 +55,7 @@ jobs:
         with:
           persist-credentials: false
       # Installing empties node_modules, so it comes before the cache.
-      - run: node scripts/setup.mjs
+      - run: node scripts/run/setup.mjs
       - uses: actions/cache@v5
         with:
           path: node_modules/.cache/films

@@ -30,7 +30,7 @@ jobs:
         with:
           persist-credentials: false
       # Installing empties node_modules, so it comes before the cache.
-      - run: node scripts/setup.mjs --all
+      - run: node scripts/run/setup.mjs --all
       - uses: actions/cache@v5
         with:
           path: node_modules/.cache/films
@@ -63,7 +63,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends hugo
           pipx install --include-deps mkdocs-material
-      - run: node scripts/setup.mjs
+      - run: node scripts/run/setup.mjs
       - uses: actions/cache@v5
         with:
           path: node_modules/.cache/films

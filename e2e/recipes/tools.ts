@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { hasCommand } from '../../scripts/browser.mjs';
+import { hasCommand } from '../../scripts/run/browser.mjs';
 
 export const HOME = join(tmpdir(), 'orrery-recipes');
 /** Every site lies below this folder's node_modules, and so finds the package. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { galleryFiles } from '../../scripts/build/gallery-page.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { pictureFlaws } from '../scene/close-ups/ideas/testing/flaws.ts';
 import type { Scene } from '../scene/kit/scene.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { galleryFiles } from '../../scripts/build/gallery-page.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { sizesOf } from '../model/figures/size.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';

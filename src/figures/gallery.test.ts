@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { galleryFiles } from '../../scripts/build/gallery-page.ts';
 import { loneButtonOf } from '../model/figures/controls.ts';
 import { sizeOf } from '../model/figures/size.ts';
 import { IDEAS } from '../model/view-addresses.ts';

@@ -1,6 +1,6 @@
 /** Texts that were written before the map became the default, and before captions ended with their conditions. */
 import { expect, it } from 'vitest';
-import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { galleryFiles } from '../../scripts/build/gallery-page.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { checkFigure, type Film, loadFigures, readFigure, record } from './index.ts';
 

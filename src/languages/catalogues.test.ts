@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cataloguesOf, languageFolders, problemsOf, usesOfCatalogues } from '../../scripts/catalogues.ts';
+import { cataloguesOf, languageFolders, problemsOf, usesOfCatalogues } from '../../scripts/texts/catalogues.ts';
 import { catalogue } from '../words/catalogue.ts';
 import { LANGUAGES } from '../words/languages.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { englishPhrases, translationOf } from '../../scripts/catalogues.ts';
+import { englishPhrases, translationOf } from '../../scripts/texts/catalogues.ts';
 import { createCluster, Lookahead } from '../engine/cluster.ts';
 import { finderFor } from '../ui/kit/terms/find.ts';
 import { NO_TRANSLATION } from '../words/catalogue.ts';

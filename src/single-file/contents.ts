@@ -1,4 +1,4 @@
-/** What orrery.html holds: the build writes it (scripts/single-file.ts), and start.ts reads it. */
+/** What orrery.html holds: the build writes it (scripts/build/single-file.ts), and start.ts reads it. */
 
 export const SINGLE_FILE = 'orrery.html';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cataloguesOf, messagesOf } from '../../scripts/catalogues.ts';
+import { cataloguesOf, messagesOf } from '../../scripts/texts/catalogues.ts';
 import { NO_TRANSLATION } from './catalogue.ts';
 import type { Fact } from './facts.ts';
 import { beatText } from './index.ts';

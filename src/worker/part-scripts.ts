@@ -1,7 +1,7 @@
 /** Whose code is split into classic scripts: that of the engine, an embed's player or figures. They may share a page. */
 export type PartsOwner = 'engine' | 'player' | 'orreryFigure';
 
-/** What those scripts leave for each other (scripts/engine-parts.ts), by the names of their files. */
+/** What those scripts leave for each other (scripts/build/engine-parts.ts), by the names of their files. */
 interface Scripts {
   /** The exports of those that have run. */
   readonly loaded: Record<string, object>;

@@ -73,7 +73,7 @@ type Recorded = Record<
   'limitMillis' | 'cpuMs' | 'everyMs' | 'requests' | 'meanMs' | 'throttledPeriods' | 'throttledMs',
   number
 >;
-/** By scripts/record-cpu-limits.mjs. */
+/** By scripts/generate/record-cpu-limits.mjs. */
 const RECORDED: Recorded[] = JSON.parse(readFileSync(new URL('../testdata/cpu-limits.json', import.meta.url), 'utf8'));
 
 test.each(RECORDED)(

@@ -1,6 +1,6 @@
 /** The sweep proves that these steps can be done, and that their controls are drawn. */
 import { describe, expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { type Stop, viewAt } from '../format/lesson.ts';
 import { solutionLines } from '../format/tasks.ts';
 import { COURSE } from './course.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { filled } from '../../model/steps/steps.ts';
 import { MISCONCEPTIONS } from '../format/misconceptions.ts';
 import { variablesOf } from '../format/variation.ts';

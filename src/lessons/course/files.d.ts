@@ -1,4 +1,4 @@
-/** A lesson file, read and checked by the build (scripts/lesson-files.ts). */
+/** A lesson file, read and checked by the build (scripts/texts/lesson-files.ts). */
 declare module '*.yaml?lesson' {
   const lesson: import('../format/lesson.ts').Lesson;
   export default lesson;

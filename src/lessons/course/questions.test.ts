@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 
 const stops = lessonPaths().flatMap((path) =>
   lessonAt(path).stops.map((stop) => ({ ...stop, place: `${path}: ${stop.name}` })),

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { translationOf } from '../../../scripts/catalogues.ts';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { translationOf } from '../../../scripts/texts/catalogues.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { filled } from '../../model/steps/steps.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { filesHandedOutAt } from '../format/named-files.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { isWithheld } from '../format/homework.ts';
 import { variablesOf } from '../format/variation.ts';
 import { readHomework } from '../read/read-homework.ts';

@@ -1,6 +1,6 @@
 /** Wrong fixes that were once praised, beside right ones that look much like them. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Step } from '../../model/steps/steps.ts';

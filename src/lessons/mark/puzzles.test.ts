@@ -1,6 +1,6 @@
 /** The check of a lesson proves its own solution. These are the other answers that readers give to its puzzle. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';

@@ -1,6 +1,6 @@
 /** The challenges as cases for the diagnosis, each with a cause that its author knows. */
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { continueFrom } from '../../engine/index.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import type { Stop } from '../format/lesson.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { textOfDoubt } from '../homework/homework-text.ts';
 import { reviewOf } from './review.ts';

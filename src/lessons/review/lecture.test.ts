@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { createCluster } from '../../engine/cluster.ts';
 import { ask, hostsOf, podsOf } from '../../runs/steps/counting.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';

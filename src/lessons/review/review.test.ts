@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { gradeOf } from '../grade/grade.ts';

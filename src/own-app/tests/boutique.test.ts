@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { boutique } from '../../../scripts/bench-apps.ts';
+import { boutique } from '../../../scripts/bench/apps.ts';
 import { run } from '../../server/commands/drill.ts';
 import { folderWith, printedBy } from '../../server/commands/test-command.ts';
 

@@ -1,8 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
-import { digestOf, releasedIds, releasedTextsOf, releases, storedTextsOf } from '../../../scripts/released-lessons.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
+import {
+  digestOf,
+  releasedIds,
+  releasedTextsOf,
+  releases,
+  storedTextsOf,
+} from '../../../scripts/texts/released-lessons.ts';
 import { itemsOf, type LessonSignature } from '../../lessons/format/homework.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { indexOfStop } from './stop-names.ts';
 
 it.each([

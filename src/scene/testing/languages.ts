@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { translationOf } from '../../../scripts/catalogues.ts';
+import { translationOf } from '../../../scripts/texts/catalogues.ts';
 import { LANGUAGES } from '../../words/languages.ts';
 
 /** A module takes its words when it is loaded, so each language gets its own copy of the modules that `load` imports. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { releasedTextsOf } from '../../../scripts/released-lessons.ts';
+import { releasedTextsOf } from '../../../scripts/texts/released-lessons.ts';
 import { gradeOf } from '../../lessons/grade/grade.ts';
 import { rowsOf, totalOf, withGrade } from '../../lessons/homework/gradebook.ts';
 import { TEXT } from '../../lessons/homework/homework-text.ts';

@@ -1,4 +1,4 @@
-/** Writes the gallery's page, from the Markdown in src/figures/gallery. scripts/gallery-page.ts calls it. */
+/** Writes the gallery's page, from the Markdown in src/figures/gallery. scripts/build/gallery-page.ts calls it. */
 import { type Fit, filesOf, filmsOf, loadFigures, readFigure, type Still, stillOf } from '../../figures/index.ts';
 import english from '../../languages/en/gallery.json' with { type: 'json' };
 import { heightRule, sizesOf } from '../../model/figures/size.ts';

@@ -1,6 +1,6 @@
 /** The search tries each control in a copy of the cluster, so it cannot share the one play of lesson-sweep/. */
 import { expect, it } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import type { Stop } from '../../lessons/format/lesson.ts';
 import { movesOf } from './picture-moves.ts';
 

@@ -1,7 +1,7 @@
 /** The service worker: keeps the files of one build, so that the page opens without a network. */
 import { createFetchInTime } from './fetch-in-time.ts';
 
-/** Written by the build: scripts/classic-scripts.ts. */
+/** Written by the build: scripts/build/classic-scripts.ts. */
 declare const BUILD: { readonly id: string; readonly files: readonly string[] };
 
 const worker = self as unknown as ServiceWorkerGlobalScope;

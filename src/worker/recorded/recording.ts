@@ -1,7 +1,7 @@
 import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/run-start.ts';
 
 /**
- * The scripts with what the engine said during the build (scripts/recorded-start.ts): the first frame of that cluster, the
+ * The scripts with what the engine said during the build (scripts/build/recorded-start.ts): the first frame of that cluster, the
  * same with the shop, and the opening of the first visit. Each sets a global variable of its own name.
  */
 export const RECORDED_SCRIPT = 'recorded-start';

@@ -1,4 +1,4 @@
-// Written by scripts/generate-protobuf.mjs. Source: Kubernetes v1.36.3 with the API types of v1.37 (Apache-2.0), staging/src/k8s.io/**/generated.proto.
+// Written by scripts/generate/generate-protobuf.mjs. Source: Kubernetes v1.36.3 with the API types of v1.37 (Apache-2.0), staging/src/k8s.io/**/generated.proto.
 
 /** By type and field number: name in JSON, type, and perhaps list, map, inline or omitempty. */
 export const MESSAGES: Readonly<Record<string, Readonly<Record<number, string>>>> = {

@@ -1,6 +1,6 @@
 /** Each check of the sweep fails on a lesson that is broken for it. */
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../scripts/texts/lesson-files.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { flawsInSweep } from './test-sweep.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../scripts/texts/lesson-files.ts';
 import { everyThirdInCi } from '../../../engine/testing/effort.ts';
 import { flawsInSweep, lessonsIn } from './test-sweep.ts';
 

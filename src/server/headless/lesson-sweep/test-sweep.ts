@@ -2,7 +2,7 @@
  * Plays each lesson that comes with Orrery once. A further check of all lessons belongs here as an observer of that
  * play. The lessons are divided among the test files of this folder, so that several cores can share them.
  */
-import { lessonPaths } from '../../../../scripts/lesson-files.ts';
+import { lessonPaths } from '../../../../scripts/texts/lesson-files.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Flaw } from '../../../lessons/prove/flaw.ts';
 import { clusterFor, flawsInPlay } from '../../../lessons/prove/proof.ts';

@@ -6,7 +6,7 @@ const arrivals = new Map<string, Promise<void>>();
 let inHtml: ReadonlySet<string> | undefined;
 
 /**
- * The build wraps every `import()` of the page in this function (scripts/patient-imports.ts), and names the files that
+ * The build wraps every `import()` of the page in this function (scripts/build/patient-imports.ts), and names the files that
  * it needs. While one of them does not arrive, the import does not fail: it waits, and the page offers to try again.
  */
 export async function loadModule<Module>(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../scripts/texts/lesson-files.ts';
 import { gradeOf } from '../../../lessons/grade/grade.ts';
 import { Student } from '../../../lessons/grade/test-student.ts';
 import { lessonOf } from '../../../lessons/homework/test-example.ts';

@@ -4,7 +4,7 @@
  */
 
 import { expect, it, vi } from 'vitest';
-import { lessonAt, lessonPaths } from '../../../../scripts/lesson-files.ts';
+import { lessonAt, lessonPaths } from '../../../../scripts/texts/lesson-files.ts';
 import type { LineListeners } from '../../../client/engine-connection.ts';
 import { SEED } from '../../../engine/testing/effort.ts';
 import { isWorkedOn } from '../../../lessons/format/homework.ts';

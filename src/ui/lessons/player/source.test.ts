@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { releasedIds, releasedTextsOf } from '../../../../scripts/released-lessons.ts';
+import { releasedIds, releasedTextsOf } from '../../../../scripts/texts/released-lessons.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { playAlike } from '../../../released/lessons/released-texts.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { releasedTextsOf } from '../../../../scripts/released-lessons.ts';
+import { releasedTextsOf } from '../../../../scripts/texts/released-lessons.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { type Learnt, progress } from './progress/progress.ts';
 import { versionToStart } from './resume.ts';

@@ -7,7 +7,7 @@ import { type PageData, titleOf } from './catalogue.ts';
 import { Home } from './Home.tsx';
 import { TEXT } from './text.ts';
 
-/** A page of Learn as the build writes it (scripts/learn-pages.ts). */
+/** A page of Learn as the build writes it (scripts/build/learn-pages.ts). */
 export function staticPage(data: PageData): { readonly head: string; readonly body: string } {
   const { lesson, isArchitecture } = data;
   const title = titleOf(data);

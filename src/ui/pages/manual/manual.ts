@@ -1,4 +1,4 @@
-/** The script of the manual's pages, which scripts/site/ builds. It runs in the head, so that the theme is set at once. */
+/** The script of the manual's pages, which scripts/manual/ builds. It runs in the head, so that the theme is set at once. */
 
 import '../../../scene/kit/tokens.css';
 import '../../kit/styles/fonts.css';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../scripts/texts/lesson-files.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { troubleOf } from '../../../scene/health/at-rest.ts';
 import { lessonStore } from '../../lessons/player/store.ts';

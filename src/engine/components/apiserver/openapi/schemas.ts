@@ -32,7 +32,7 @@ const SCALARS: Readonly<Record<string, readonly [schema: object, name?: string]>
   ],
 };
 
-/** Structs that have another name here, because two packages use theirs (scripts/generate-api.mjs). */
+/** Structs that have another name here, because two packages use theirs (scripts/generate/generate-api.mjs). */
 const REAL_NAMES: Readonly<Record<string, string>> = {
   AutoscalerV1: 'HorizontalPodAutoscaler',
   ContainerResourceClaim: 'ResourceClaim',

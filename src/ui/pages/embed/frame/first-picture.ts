@@ -7,7 +7,7 @@ import { FRAME_WORDS } from '../poster/words.ts';
 
 const USUAL_WORKERS = 3;
 
-/** One of those that scripts/stills.ts has the engine draw. The development server has none. */
+/** One of those that scripts/build/stills.ts has the engine draw. The development server has none. */
 async function builtPicture(name: string, { lang }: EmbedOptions): Promise<Still | undefined> {
   await loadFile(`./embed-stills/${lang}-${name}-${stillLayoutFor(innerWidth, innerHeight) ?? 'low'}.js`).catch(
     () => {},

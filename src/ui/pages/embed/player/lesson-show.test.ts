@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../../scripts/lesson-files.ts';
-import { releasedTextsOf } from '../../../../../scripts/released-lessons.ts';
+import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
+import { releasedTextsOf } from '../../../../../scripts/texts/released-lessons.ts';
 import { COURSE } from '../../../../lessons/course/course.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { indexOfStop } from '../../../../released/lessons/stop-names.ts';

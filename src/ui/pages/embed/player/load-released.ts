@@ -5,7 +5,7 @@
 import type { ReleasedText } from '../../../../released/lessons/released-texts.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 
-/** The names of the lessons that have a script, from scripts/released-lessons.ts. */
+/** The names of the lessons that have a script, from scripts/texts/released-lessons.ts. */
 declare const RELEASED_LESSONS: readonly string[];
 
 export async function loadReleasedTexts(id: string): Promise<readonly ReleasedText[]> {

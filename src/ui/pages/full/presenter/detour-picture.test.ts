@@ -1,7 +1,7 @@
 /** On the slides of both lectures, a detour keeps a picture only if that shows what happens, and keeps every colour. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import type { SimulatedCluster } from '../../../../engine/cluster.ts';
 import { Lookahead, perform } from '../../../../engine/index.ts';
 import { bySuite, SEED } from '../../../../engine/testing/effort.ts';

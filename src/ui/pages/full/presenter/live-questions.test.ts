@@ -1,6 +1,6 @@
 /** Each "Try live" in the notes of the short lecture has the answer that the notes promise. */
 import { beforeAll, expect, it } from 'vitest';
-import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
 import { SEED } from '../../../../engine/testing/effort.ts';
 import { shownAt } from '../../../../lessons/format/lesson.ts';

@@ -1,6 +1,6 @@
 /** Wherever a student asks "What if…?", the users fare as they would with a real cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
 import { SEED } from '../../../../engine/testing/effort.ts';
 import { filesAt } from '../../../../lessons/format/stop-files.ts';

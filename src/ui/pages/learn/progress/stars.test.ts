@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import type { Visit } from '../../../../lessons/walk/visits.ts';
 import { type LessonState, NO_LESSON } from '../../../lessons/player/store.ts';
 import { progress } from './progress.ts';

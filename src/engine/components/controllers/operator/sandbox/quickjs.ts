@@ -1,4 +1,4 @@
-/** QuickJS as the build leaves it: scripts/quickjs.mjs replaces this module's loader, and makes its loops burn fuel. */
+/** QuickJS as the build leaves it: scripts/run/quickjs.mjs replaces this module's loader, and makes its loops burn fuel. */
 import metered from '@jitl/quickjs-asmjs-mjs-release-sync/emscripten-module';
 
 /** An address in the interpreter's memory. */

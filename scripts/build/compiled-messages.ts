@@ -1,0 +1,69 @@
+import { basename } from 'node:path';
+import compile from 'icu-minify/compile';
+import type { Plugin } from 'vite';
+import { sentencesOf } from '../../src/lessons/format/overlay.ts';
+import { LANGUAGES } from '../../src/words/languages.ts';
+import { translationOf } from '../texts/catalogues.ts';
+import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
+
+/** The built page gets its messages parsed, and no parser. Everywhere else they are parsed when they are used. */
+export function compiledMessages(): Plugin {
+  return {
+    name: 'compiled-messages',
+    apply: 'build',
+    enforce: 'pre',
+    resolveId: { filter: { id: /^icu-minify\/compile$/ }, handler: (id) => `\0${id}` },
+    load: { filter: { id: /^\0icu-minify\/compile$/ }, handler: () => 'export default (compiled) => compiled;' },
+    transform: {
+      filter: { id: /\/src\/languages\/en\/.*\.json$/ },
+      handler: (json, file) => ({ code: JSON.stringify(compiled(json, file)), map: null }),
+    },
+  };
+}
+
+/**
+ * Makes a script of each language's catalogues, which src/boot.ts runs before the page's own, and a script of each lesson's
+ * phrases, which is loaded with that lesson. They may run in any order.
+ */
+export function languageScripts(): Plugin {
+  return {
+    name: 'language-scripts',
+    applyToEnvironment: ({ name }) => name === 'client',
+    generateBundle() {
+      const groups = phraseGroups();
+      for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
+        const { catalogues, phrases } = translationOf(code);
+        const adding = (sentences: readonly string[]): string =>
+          `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
+        const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
+        const fields = `code:"${code}",script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
+        this.emitFile({
+          type: 'asset',
+          fileName: `languages/${code}.js`,
+          source: `globalThis.translation={${fields}};`,
+        });
+        for (const [name, sentences] of Object.entries(groups))
+          this.emitFile({ type: 'asset', fileName: `languages/${code}/${name}.js`, source: `${adding(sentences)};` });
+      }
+    },
+  };
+}
+
+/** The sentences of each lesson by its name, and as `index` those with which Learn lists the lessons. */
+function phraseGroups(): Record<string, readonly string[]> {
+  const lessons = lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)] as const);
+  const index = lessons.flatMap(([, { title, tagline, description, commands = [] }]) =>
+    [title, tagline ?? [], description ?? [], commands.map(({ text }) => text)].flat(),
+  );
+  return { ...Object.fromEntries(lessons.map(([name, lesson]) => [name, sentencesOf(lesson)])), index };
+}
+
+function compiled(json: string, where: string): unknown {
+  return JSON.parse(json, (key, value) => {
+    try {
+      return typeof value === 'string' ? compile(value) : value;
+    } catch (error) {
+      throw new Error(`The message "${key}" in ${where} is not valid ICU: ${error}`);
+    }
+  });
+}

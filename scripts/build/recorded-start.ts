@@ -1,0 +1,56 @@
+import { resolve } from 'node:path';
+import type { Plugin } from 'vite';
+import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../../src/worker/recorded/recording.ts';
+import { RECORDED_STARTS, scriptOfRun } from '../../src/worker/recorded/runs.ts';
+import { bundled } from './bundled.ts';
+import { engineIn } from './engine-parts.ts';
+
+type StartRecorder = typeof import('../../src/worker/recorded/record.ts');
+type VisitRecorder = typeof import('../../src/server/headless/record-visit.ts');
+
+const pathOf = (source: string): string => resolve(import.meta.dirname, '../../src', source);
+
+/** Parsing JSON is quicker than parsing the same value as code, and quickest if it is ASCII with few escapes. */
+function scriptOf(name: string, value: unknown): string {
+  const ascii = JSON.stringify(value).replace(
+    /[^ -~]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return `self["${name}"] = JSON.parse('${ascii.replace(/['\\]/g, '\\$&')}');`;
+}
+
+/**
+ * Runs the default cluster, the shop and the opening of the first visit while the page is built, and makes a script of
+ * what the engine says in each. src/boot.ts loads one of them, and the page shows it while the engine is on its way.
+ * The whole runs are for the engine.
+ */
+export function recordedStart(): Plugin {
+  let runs: readonly unknown[] = [];
+  return {
+    name: 'recorded-start',
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
+    async buildStart() {
+      const start = await bundled<StartRecorder>(pathOf('worker/recorded/record.ts'));
+      const visit = await bundled<VisitRecorder>(pathOf('server/headless/record-visit.ts'));
+      runs = RECORDED_STARTS.map(start.recordRun);
+      const recordings = {
+        [RECORDED_SCRIPT]: start.record(),
+        [RECORDED_SHOP_SCRIPT]: start.record(true),
+        [RECORDED_VISIT_SCRIPT]: visit.record(),
+      };
+      for (const [name, recording] of Object.entries(recordings))
+        this.emitFile({ type: 'asset', name: `${name}.js`, source: scriptOf(name, recording) });
+    },
+    generateBundle: {
+      // Vite's own plugin adds the engine's script.
+      order: 'post',
+      handler(_, bundle) {
+        for (const [index, run] of runs.entries()) {
+          const fileName = scriptOfRun(engineIn(bundle), index);
+          this.emitFile({ type: 'asset', fileName, source: scriptOf('recordedRun', run) });
+        }
+      },
+    },
+  };
+}

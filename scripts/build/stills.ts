@@ -1,0 +1,49 @@
+import { basename, join } from 'node:path';
+import type { Plugin } from 'vite';
+import { SCENARIO_NAMES } from '../../src/ui/pages/embed/scenario-names.ts';
+import { stillScriptOf } from '../../src/ui/pages/learn/step/stills.ts';
+import type { TranslationScope } from '../../src/words/catalogue.ts';
+import { LANGUAGES } from '../../src/words/languages.ts';
+import { translationOf } from '../texts/catalogues.ts';
+import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
+import { bundle } from './bundled.ts';
+
+/**
+ * Makes the still pictures that embeds show before Play, and lessons while their engine starts: a small script for each
+ * scenario or lesson, language and layout.
+ */
+export function stills(): Plugin {
+  return {
+    name: 'stills',
+    apply: 'build',
+    applyToEnvironment: ({ name }) => name === 'client',
+    async generateBundle() {
+      const load = await bundle<typeof import('./first-steps.ts')>(join(import.meta.dirname, 'first-steps.ts'));
+      const lessons = SCENARIO_NAMES.map((name) => {
+        return [name, lessonAt(join(import.meta.dirname, `../../src/lessons/course/scenarios/${name}.yaml`))] as const;
+      });
+      const english = await load();
+      const steps = english.firstSteps(lessons);
+      const openings = english.openingsOf(lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)]));
+      const scope = globalThis as TranslationScope;
+      for (const code of Object.keys(LANGUAGES)) {
+        // A module takes its words when it is loaded, so each language gets a copy of the views.
+        scope.translation = code === 'en' ? undefined : translationOf(code);
+        const own = code === 'en' ? english : await load();
+        scope.translation = undefined;
+        for (const [name, picture] of await own.stillsOf(steps))
+          this.emitFile({
+            type: 'asset',
+            fileName: `embed-stills/${code}-${name}.js`,
+            source: `orreryStill=${JSON.stringify(picture)}`,
+          });
+        for (const [id, layout, drawing] of await own.drawingsOf(openings))
+          this.emitFile({
+            type: 'asset',
+            fileName: `learn/${stillScriptOf(id, code, layout)}`,
+            source: `lessonStill=${JSON.stringify(drawing)}`,
+          });
+      }
+    },
+  };
+}

@@ -1,0 +1,148 @@
+// What a reader does in each journey of scripts/test/sizes.mjs. A journey calls `reached` with a name wherever all that has
+// been fetched so far is to be counted. It does so only where the page waits for the reader, or the story is over,
+// because what a running story has fetched depends on the speed of the machine.
+import { readFileSync } from 'node:fs';
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const words = (name) => JSON.parse(read(`src/languages/en/${name}.json`));
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+/** An author's page, whose body gets a class for each event of its `<kube-orrery>`. */
+const authorsPage = (element) => `<!doctype html><meta charset="utf-8"><title>Docs</title>
+<script>for (const type of ['ready', 'beat', 'end']) addEventListener('orrery-' + type, () => document.body.classList.add(type))</script>
+<script defer src="kube-orrery.js"></script><main style="width:760px">${element}</main>`;
+
+const untilEvent = (page, type) => page.locator(`body.${type}`).waitFor();
+
+const command = (page, name, ...values) =>
+  page.locator('kube-orrery').evaluate((element, [method, given]) => element[method](...given), [name, values]);
+
+async function type(page, command) {
+  const line = page.getByLabel(words('terminal').input);
+  await line.fill(command);
+  await line.press('Enter');
+}
+
+async function firstVisit({ page, reached }) {
+  const visit = words('visit');
+  await page.goto('index.html');
+  await button(page, words('ideas/kit')['pullPlug(node)'].replace('{node}', 'kind-worker2')).click();
+  await button(page, visit.guesses.minute).click();
+  // Only the engine can tell how the story goes on.
+  await button(page, visit.how).click();
+  await page.locator('[data-outlined]').first().waitFor();
+  await reached('first visit');
+}
+
+async function lesson({ page, reached }) {
+  await page.goto('learn/first-pod.html#1');
+  await type(page, 'kubectl run shop --image=orrery/shop:1.0');
+  await page
+    .getByText(/^ +say: ([^.!]+)/m.exec(read('src/lessons/course/basics/first-pod.yaml'))[1])
+    .first()
+    .waitFor();
+  await reached('lesson');
+}
+
+async function freePlay({ page, reached }) {
+  const freePlay = words('free-play');
+  await page.goto('index.html?seed=1');
+  await button(page, freePlay.deploy).click();
+  await button(page, words('story-controls').howItHappened).waitFor();
+  await page.getByRole('button', { name: /^Service web, .*3 of 3/ }).waitFor();
+  await button(page, words('app').tabs.terminal).click();
+  await type(page, 'kubectl get deployments -o name');
+  await page.getByRole('log').filter({ hasText: 'deployment.apps/web' }).waitFor({ state: 'attached' });
+  await reached('free play');
+}
+
+async function embed({ page, open, reached }) {
+  await open(authorsPage('<kube-orrery scenario="node-death"></kube-orrery>'));
+  await untilEvent(page, 'ready');
+  await reached('embed before Play');
+  await command(page, 'play');
+  await untilEvent(page, 'beat');
+  await command(page, 'seek', 1, 'end');
+  await untilEvent(page, 'end');
+  await reached('embed played');
+}
+
+async function figure({ page, open, reached }) {
+  const gallery = read('dist/figures/index.html');
+  await open(authorsPage(/id="rolling-updates".*?(<kube-orrery.*?<\/kube-orrery>)/s.exec(gallery)[1]));
+  await untilEvent(page, 'ready');
+  await reached('figure before Play');
+  await playToEnd(page);
+  await reached('figure played');
+}
+
+const LIVE_FIGURE = `manifest: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: web }
+  spec:
+    replicas: 3
+    selector: { matchLabels: { app: web } }
+    template:
+      metadata: { labels: { app: web } }
+      spec: { containers: [{ name: web, image: nginx }] }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: web }
+  spec: { selector: { app: web }, ports: [{ port: 80 }] }
+traffic: web
+interactive: true
+button: { label: Scale, run: kubectl scale deployment web --replicas=5 }`;
+
+/** No build has recorded it, so the reader's browser runs the engine. */
+async function liveFigure({ page, open, reached }) {
+  await open(authorsPage(`<pre class="orrery">${LIVE_FIGURE}</pre>`));
+  await untilEvent(page, 'ready');
+  await button(page, 'Scale').click();
+  await page
+    .getByRole('figure')
+    .getByText(/\d of 5/)
+    .first()
+    .waitFor();
+  const plug = button(page, words('scene').node['pullPlug(name)'].replace('{name}', 'kind-worker2'));
+  await plug.click();
+  await plug.waitFor({ state: 'hidden' });
+  await reached('live figure');
+}
+
+async function lab({ page, open, reached }) {
+  await open('<!doctype html><title>Lab</title><script defer src="lab.js"></script><pre>kubectl get nodes</pre>');
+  await page.getByRole('button', { name: 'Run' }).waitFor();
+  await reached('lab before the first click');
+}
+
+/** The full page and Learn start this by themselves after some seconds. The other journeys block service workers. */
+async function offlineCopy({ page, open, reached }) {
+  await open('<!doctype html><title>Offline</title>');
+  await page.evaluate(async () => {
+    const { installing } = await navigator.serviceWorker.register('offline.js');
+    while (installing.state !== 'activated') {
+      if (installing.state === 'redundant') throw new Error('The service worker could not be installed.');
+      await new Promise((resolve) => installing.addEventListener('statechange', resolve, { once: true }));
+    }
+  });
+  await reached('offline copy');
+}
+
+async function playToEnd(page) {
+  await command(page, 'play');
+  await command(page, 'seek', 'end');
+  await untilEvent(page, 'end');
+}
+
+export const JOURNEYS = [
+  { walk: firstVisit },
+  { walk: lesson },
+  { walk: freePlay },
+  { walk: embed },
+  { walk: figure, needsManual: true },
+  { walk: liveFigure },
+  { walk: lab },
+  { walk: offlineCopy, hasServiceWorker: true },
+];
