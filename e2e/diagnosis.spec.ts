@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
-import { appManifest } from '../src/scene/testing/random-apps.ts';
+import { appManifest } from '../src/testing/scenes/random-apps.ts';
 import { deployAndPause, play } from './acts.ts';
 import { lowerBar, upperBar } from './bars.ts';
 import { findings } from './findings.ts';

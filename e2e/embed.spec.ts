@@ -184,7 +184,7 @@ test('a lesson comes from another server that allows it', async ({ page }) => {
 });
 
 test('Copy embed cuts a run, and its snippet shows that part', { tag: '@long' }, async ({ page }) => {
-  const link = readFileSync('src/released/testdata/deploy-and-node-death.link.txt', 'utf8').trim();
+  const link = readFileSync('src/testing/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);
   await expect(page.getByText(like('app.loaded'))).toBeVisible();
   await chooseInShareMenu(page, say('commands.copy-embed'));

@@ -6,7 +6,7 @@ import { button, object } from './locators.ts';
 import { advance } from './time.ts';
 import { like, say } from './words.ts';
 
-const CANARY = readFileSync(new URL('../src/ui/features/examples/gateway.yaml', import.meta.url), 'utf8');
+const CANARY = readFileSync(new URL('../src/examples/gateway.yaml', import.meta.url), 'utf8');
 
 test('one command installs Gateway API, and the Apps view shows a canary at work', { tag: '@long' }, async ({
   page,

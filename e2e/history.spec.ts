@@ -164,7 +164,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
 });
 
 const linkTo = async (name: string): Promise<string> => {
-  const text = await readFile(`src/released/testdata/${name}.json`, 'utf8');
+  const text = await readFile(`src/testing/testdata/released/${name}.json`, 'utf8');
   return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
 };
 

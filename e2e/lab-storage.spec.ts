@@ -25,7 +25,7 @@ import {
 import { someHost } from './some-host.ts';
 import { like, say } from './words.ts';
 
-const RELEASED = 'src/released/testdata/d65f34aa';
+const RELEASED = 'src/testing/testdata/released/d65f34aa';
 
 async function openReleased(page: Page, baseURL: string, hasSnapshot: boolean): Promise<() => void> {
   const files = ['lab-deploy.html', 'lab-menu.html', 'lab.yaml', 'manifests/web.yaml'].map((name) => [

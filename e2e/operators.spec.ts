@@ -12,7 +12,7 @@ import { advance } from './time.ts';
 import { like, say } from './words.ts';
 
 const OPERATOR = readFileSync('src/model/operator.yaml', 'utf8');
-const WEBSITE_FILE = 'ui/features/examples/operator-object.yaml';
+const WEBSITE_FILE = 'examples/operator-object.yaml';
 const WEBSITE = readFileSync(`src/${WEBSITE_FILE}`, 'utf8');
 const BOTH_READY = say('ideas/replicas-operator.ready', { ready: 2, wanted: 2 });
 const SLOW = { timeout: 60_000 };

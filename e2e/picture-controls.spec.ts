@@ -1,15 +1,15 @@
 /**
  * Finishes the steps that have `touch` through their pictures' own controls, by keyboard. The moves are found without a
- * browser, by src/server/headless/picture-moves.ts. `LESSONS=. npx playwright test picture-controls` plays all such steps.
+ * browser, by src/headless/picture-moves.ts. `LESSONS=. npx playwright test picture-controls` plays all such steps.
  */
 
 import { execFileSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
+import type { Move, StopMoves } from '../src/headless/picture-moves.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
 import { filled } from '../src/model/steps/steps.ts';
-import type { Move, StopMoves } from '../src/server/headless/picture-moves.ts';
 import { untilDrawn } from './drawn.ts';
 import { button, tabTo } from './keys.ts';
 import { haveItDone, ONWARD, picture, predict, untilTaskIsDone, WAIT } from './steps.ts';

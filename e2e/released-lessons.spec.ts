@@ -4,7 +4,7 @@ import { lessonAt } from '../scripts/texts/lesson-files.ts';
 import { releasedTextsOf } from '../scripts/texts/released-lessons.ts';
 import { say } from './words.ts';
 
-const FOLDER = 'src/released/testdata/lessons/';
+const FOLDER = 'src/testing/testdata/released/lessons/';
 const released = releasedTextsOf('first-pod').find(({ release }) => release === 'dbdfc09f')?.lesson;
 const present = lessonAt('src/lessons/course/basics/first-pod.yaml');
 

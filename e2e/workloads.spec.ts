@@ -18,7 +18,7 @@ async function apply(page: Page, text: string, seconds: number): Promise<void> {
 }
 
 const examples = (...names: string[]): string =>
-  names.map((name) => readFileSync(`src/ui/features/examples/${name}.yaml`, 'utf8')).join('---\n');
+  names.map((name) => readFileSync(`src/examples/${name}.yaml`, 'utf8')).join('---\n');
 
 test('a StatefulSet shows its pods with their claims', { tag: '@long' }, async ({ page }) => {
   await apply(page, examples('statefulset'), 120);

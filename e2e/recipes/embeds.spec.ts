@@ -10,7 +10,10 @@ const label = 'Pods & "their" {{ nodes }}';
 
 for (const [site, { darken, ...skeleton }] of Object.entries(SKELETONS)) {
   test(`an embed in ${site} shows the story in the site's theme`, async ({ page, publish }, info) => {
-    const run = await toPayload(readFileSync('src/released/testdata/deploy-and-node-death.json', 'utf8'), 'run');
+    const run = await toPayload(
+      readFileSync('src/testing/testdata/released/deploy-and-node-death.json', 'utf8'),
+      'run',
+    );
     const pieces = RECIPES[site as Site](ORRERY, { label, run });
     const files = Object.entries(skeleton.files).map(([file, text]) => [
       file,

@@ -1,7 +1,7 @@
 /** Measures `kube-orrery drill` as its users run it. */
 
+import { inReplay } from '../../src/headless/pictures.ts';
 import { drill } from '../../src/own-app/report/run.ts';
-import { inReplay } from '../../src/server/headless/pictures.ts';
 import { boutique } from './apps.ts';
 import { commandSeconds } from './render.ts';
 

@@ -7,16 +7,16 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { benchScheduling } from '../../src/engine/components/scheduler/bench.ts';
-import { type Cluster, type ClusterOptions, createCluster, type SimulatedCluster } from '../src/engine/index';
-import { EtcdGroup } from '../src/engine/testing/etcd-group';
-import { helmCommand, helmFiftyTemplates } from '../src/engine/testing/helm-bench';
-import { endpointChange, firstSync, packetRate, requestRate } from '../src/engine/testing/network-bench';
-import { reconcileTen, settleParents } from '../src/engine/testing/operator-bench';
-import { play, recordedCommands } from '../src/engine/testing/recorded-commands';
-import { planOf } from '../src/engine/testing/simulation/plan';
-import { runPlan } from '../src/engine/testing/simulation/run';
-import { applyDocuments, jobPods } from '../src/engine/testing/workload-bench';
-import { busyHour, seekTimes } from '../src/runs/saving/history-bench';
+import { type Cluster, type ClusterOptions, createCluster, type SimulatedCluster } from '../../src/engine/index.ts';
+import { EtcdGroup } from '../../src/engine/testing/etcd-group.ts';
+import { helmCommand, helmFiftyTemplates } from '../../src/engine/testing/helm-bench.ts';
+import { endpointChange, firstSync, packetRate, requestRate } from '../../src/engine/testing/network-bench.ts';
+import { reconcileTen, settleParents } from '../../src/engine/testing/operator-bench.ts';
+import { play, recordedCommands } from '../../src/engine/testing/recorded-commands.ts';
+import { planOf } from '../../src/engine/testing/simulation/plan.ts';
+import { runPlan } from '../../src/engine/testing/simulation/run.ts';
+import { applyDocuments, jobPods } from '../../src/engine/testing/workload-bench.ts';
+import { busyHour, seekTimes } from '../../src/runs/saving/history-bench.ts';
 import { draftCosts } from './drafts.ts';
 
 interface Measurement {

@@ -1,6 +1,6 @@
 /** Measures `kube-orrery render` as its users run it: the whole process, from Node's start on. */
 import { execFileSync } from 'node:child_process';
-import { manifestsOf } from '../../src/scene/testing/clusters.ts';
+import { manifestsOf } from '../../src/testing/scenes/clusters.ts';
 
 const REPORT = `process.on('exit', () => console.log(JSON.stringify(process.resourceUsage())))`;
 

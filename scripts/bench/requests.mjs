@@ -10,7 +10,7 @@ const DEPLOYED_AT = 10_000;
 const ASKED_AT = 57_500;
 /** After a step, pods travel to their places for so long at most. */
 const SETTLING_MS = 1_200;
-const APP = readFileSync('src/ui/features/examples/web.yaml', 'utf8');
+const APP = readFileSync('src/examples/web.yaml', 'utf8');
 
 /**
  * How much more processor time the story of a rollout takes while users send ten requests a second, in percent. `part` is

@@ -1,5 +1,5 @@
 import { appsView } from '../../src/scene/graph/live/index.ts';
-import { callingApps, objectsAlone } from '../../src/scene/testing/calling-apps.ts';
+import { callingApps, objectsAlone } from '../../src/testing/scenes/calling-apps.ts';
 
 const RUNS = 10;
 

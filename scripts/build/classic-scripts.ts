@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
-import type { PartsOwner } from '../../src/worker/part-scripts.ts';
+import type { PartsOwner } from '../../src/loading/part-scripts.ts';
 import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../../src/worker/recorded/recording.ts';
 import { engineIn, partScripts } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';

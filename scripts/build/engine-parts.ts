@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Plugin, Rolldown, UserConfig } from 'vite';
-import type { PartsOwner } from '../../src/worker/part-scripts.ts';
+import type { PartsOwner } from '../../src/loading/part-scripts.ts';
 import { quickJS } from '../run/quickjs.mjs';
 import { compiledMessages } from './compiled-messages.ts';
 import { collectLicences } from './licences.mjs';
@@ -9,7 +9,7 @@ type Chunk = Rolldown.OutputChunk;
 
 /**
  * Turns the chunks of a CommonJS build into classic scripts, which also a sandboxed frame can load: one to start with,
- * and one for each part that is imported on demand. An IIFE cannot be split. src/worker/part-scripts.ts is the other half.
+ * and one for each part that is imported on demand. An IIFE cannot be split. src/loading/part-scripts.ts is the other half.
  */
 export function partScripts(owner: PartsOwner): Plugin {
   const scripts = `self.${owner}Scripts`;

@@ -2,6 +2,7 @@
 
 import { createCluster, Lookahead } from '../../src/engine/cluster.ts';
 import { loadAllParts } from '../../src/engine/parts.ts';
+import { answered, watchCluster } from '../../src/headless/scene.ts';
 import type { Lesson, Stop } from '../../src/lessons/format/lesson.ts';
 import { enter } from '../../src/lessons/play/stops.ts';
 import { filled } from '../../src/model/steps/steps.ts';
@@ -10,8 +11,7 @@ import { Performer, stepHostOf } from '../../src/runs/steps/performer.ts';
 import type { Size } from '../../src/scene/kit/geometry.ts';
 import type { View } from '../../src/scene/kit/scene.ts';
 import { loadView } from '../../src/scene/views.ts';
-import { answered, watchCluster } from '../../src/server/headless/scene.ts';
-import { guidanceAt, SCENARIO_LAYERS } from '../../src/ui/pages/embed/guidance.ts';
+import { guidanceAt, SCENARIO_LAYERS } from '../../src/ui/lessons/guide/in-frame.ts';
 import { PICTURED_WORKERS, STILL_SIZES, type Still } from '../../src/ui/pages/embed/picture.ts';
 import { pictureOf } from '../../src/ui/pages/embed/player/picture-of.ts';
 import { touchableDrawingOf } from '../../src/ui/pages/embed/player/still-drawing.ts';

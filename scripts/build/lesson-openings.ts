@@ -2,6 +2,7 @@
 
 import { createCluster, type SimulatedCluster } from '../../src/engine/cluster.ts';
 import { loadAllParts } from '../../src/engine/parts.ts';
+import { answered, type WatchedCluster, watchCluster } from '../../src/headless/scene.ts';
 import { type Lesson, shownAt, viewAt } from '../../src/lessons/format/lesson.ts';
 import { guidanceOf, hidesEarlierCommands, narrowingAt } from '../../src/lessons/format/stop-picture.ts';
 import { enter } from '../../src/lessons/play/stops.ts';
@@ -10,7 +11,6 @@ import { stepHostOf } from '../../src/runs/steps/performer.ts';
 import { type Drawing, stillDrawingOf } from '../../src/scene/figure/drawing.ts';
 import type { Focus } from '../../src/scene/kit/focus.ts';
 import { loadView } from '../../src/scene/views.ts';
-import { answered, type WatchedCluster, watchCluster } from '../../src/server/headless/scene.ts';
 import { optionsOfLesson } from '../../src/ui/kit/expected-start.ts';
 import { hasStill, STILL_ROOMS } from '../../src/ui/pages/learn/step/stills.ts';
 

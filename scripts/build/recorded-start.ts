@@ -6,7 +6,7 @@ import { bundled } from './bundled.ts';
 import { engineIn } from './engine-parts.ts';
 
 type StartRecorder = typeof import('../../src/worker/recorded/record.ts');
-type VisitRecorder = typeof import('../../src/server/headless/record-visit.ts');
+type VisitRecorder = typeof import('../../src/headless/record-visit.ts');
 
 const pathOf = (source: string): string => resolve(import.meta.dirname, '../../src', source);
 
@@ -32,7 +32,7 @@ export function recordedStart(): Plugin {
     applyToEnvironment: ({ name }) => name === 'client',
     async buildStart() {
       const start = await bundled<StartRecorder>(pathOf('worker/recorded/record.ts'));
-      const visit = await bundled<VisitRecorder>(pathOf('server/headless/record-visit.ts'));
+      const visit = await bundled<VisitRecorder>(pathOf('headless/record-visit.ts'));
       runs = RECORDED_STARTS.map(start.recordRun);
       const recordings = {
         [RECORDED_SCRIPT]: start.record(),

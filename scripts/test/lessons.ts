@@ -2,11 +2,11 @@
 // Without files it checks all lessons that come with Orrery. `--from N` begins with the Nth seed.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { EXAMPLES } from '../../src/examples/index.ts';
+import { loadAllViews } from '../../src/headless/scene.ts';
 import { run } from '../../src/server/commands/check.ts';
-import { EXAMPLES } from '../../src/server/commands/examples.ts';
 import { reportOf } from '../../src/server/commands/files.ts';
 import { findingsInFairness, findingsOf } from '../../src/server/commands/lesson-findings.ts';
-import { loadAllViews } from '../../src/server/headless/scene.ts';
 import { lessonPaths } from '../texts/lesson-files.ts';
 
 const { values, positionals } = parseArgs({

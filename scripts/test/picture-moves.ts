@@ -1,5 +1,5 @@
 // Prints, as JSON, the moves in its pictures that do a lesson's tasks. e2e/picture-controls.spec.ts makes them in a browser.
-import { movesOf } from '../../src/server/headless/picture-moves.ts';
+import { movesOf } from '../../src/headless/picture-moves.ts';
 import { lessonAt } from '../texts/lesson-files.ts';
 
 for (const path of process.argv.slice(2)) console.log(JSON.stringify(await movesOf(lessonAt(path))));

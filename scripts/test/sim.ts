@@ -9,10 +9,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Profile, planOf, type RandomRun } from '../src/engine/testing/simulation/plan';
-import { type Outcome, runPlan } from '../src/engine/testing/simulation/run';
-import { shrink } from '../src/engine/testing/simulation/shrink';
-import { transcriptOf } from '../src/engine/testing/simulation/transcript';
+import { type Profile, planOf, type RandomRun } from '../../src/engine/testing/simulation/plan.ts';
+import { type Outcome, runPlan } from '../../src/engine/testing/simulation/run.ts';
+import { shrink } from '../../src/engine/testing/simulation/shrink.ts';
+import { transcriptOf } from '../../src/engine/testing/simulation/transcript.ts';
 
 /** Every so many seeds a run is compared with a copy from a snapshot, and with one without shortcuts. */
 const COMPARE_EVERY = 16;

@@ -4,7 +4,7 @@ import { COURSE } from '../../src/lessons/course/course.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { readLesson } from '../../src/lessons/read/read.ts';
 
-const EXAMPLES = 'src/ui/features/examples';
+const EXAMPLES = 'src/examples';
 
 /** Tests and the build ask for each lesson many times. */
 const known = new Map<string, { readonly source: string; readonly lesson: Lesson }>();

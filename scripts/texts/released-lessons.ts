@@ -1,4 +1,4 @@
-/** Reads and writes the released texts of the lessons, which src/released/lessons/released-texts.ts describes. */
+/** Reads and writes the released texts of the lessons, which src/lessons/released/released-texts.ts describes. */
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -7,12 +7,12 @@ import type { Plugin } from 'vite';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { sentencesOf, translated } from '../../src/lessons/format/overlay.ts';
 import { signatureOf } from '../../src/lessons/homework/homework.ts';
-import type { ReleasedText } from '../../src/released/lessons/released-texts.ts';
-import { upgraded } from '../../src/released/lessons/upgrade.ts';
+import type { ReleasedText } from '../../src/lessons/released/released-texts.ts';
+import { upgraded } from '../../src/lessons/released/upgrade.ts';
 import type { Translation } from '../../src/words/catalogue.ts';
 
-const FOLDER = 'src/released/lessons/texts';
-const RELEASES = 'src/released/lessons/releases.json';
+const FOLDER = 'src/lessons/released/texts';
+const RELEASES = 'src/lessons/released/releases.json';
 
 export interface Release {
   readonly name: string;

@@ -47,7 +47,7 @@ describe('imports of the page', () => {
     ['ui/features/health/Status.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
     ['client/stepper.ts', "import type { Session } from '../ui/session/session.ts';", 'client may not import the page'],
-    ['client/mirror/mirror.ts', "import { stepper } from '../stepper.ts';", 'the mirror knows only'],
+    ['replay/mirror/mirror.ts', "import { stepper } from '../stepper.ts';", 'the mirror knows only'],
     ['ui/session/story.ts', "import { mark } from '../../lessons/mark/tasks.ts';", 'marked in the worker'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
@@ -108,9 +108,12 @@ const SHARED = [
   'client',
   'runs/file',
   'runs/schema',
-  'released',
+  'replay',
+  'examples',
+  'loading',
   'own-app/report',
   'own-app/shared',
+  'own-app/wording',
   'single-file',
   'model',
   'words',
@@ -119,17 +122,14 @@ const SHARED = [
   'classroom',
   'languages/en',
 ];
-const BELOW_LESSONS = ['client', 'labs', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
-const OF_WORKER = ['figures/client', 'worker/part-scripts'];
+const BELOW_LESSONS = ['replay', 'client', 'labs', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
 
 function whyWrongInUi(file: string, target: string): string | undefined {
   const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1]);
   if (!LAYERS.includes(from) || !LAYERS.includes(to)) return `a folder that is no layer: use ${LAYERS.join(', ')}`;
   if (LAYERS.indexOf(from) < LAYERS.indexOf(to)) return `${from} may not import ${to}, which lies above it`;
-  // The first visit has a narrator of its own, and should not download the Diagram's band.
-  const isBareStage = isIn(file, 'ui/pages/visit') && target === 'ui/stage/Flow';
-  if (to === 'stage' && from !== to && target !== 'ui/stage/Diagram' && !isBareStage)
-    return 'the stage is imported only for its Diagram';
+  if (to === 'stage' && from !== to && !['ui/stage/Diagram', 'ui/stage/Flow'].includes(target))
+    return 'the stage is imported only for its Diagram, or for the Flow inside it';
   return undefined;
 }
 
@@ -140,16 +140,16 @@ function whyWrong(file: string, { specifier, target }: Import): string | undefin
     !isAmong(target, 'scene', 'model', 'words', 'languages/en', 'engine')
   )
     return 'a scene imports only the model and words';
-  if (isIn(file, 'client') && /^react|\.tsx$/.test(specifier)) return 'the client needs no React';
+  if (isAmong(file, 'client', 'replay') && /^react|\.tsx$/.test(specifier)) return 'the client needs no React';
   if (target === undefined) return undefined;
   if (isIn(file, 'client') && isIn(target, 'ui')) return 'the client may not import the page';
-  if (isIn(file, 'client/mirror') && !isAmong(target, 'client/mirror', 'model'))
+  if (isIn(file, 'replay/mirror') && !isAmong(target, 'replay/mirror', 'model'))
     return 'the mirror knows only the model';
-  if (isIn(file, 'client') && isIn(target, 'worker')) return undefined;
+  if (isIn(file, 'client') && isAmong(target, 'worker', 'figures')) return undefined;
   if (isAmong(target, ...LESSONS_IN_WORKER)) return 'lessons are played and marked in the worker';
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
-  if (isAmong(file, ...BELOW_LESSONS) && isAmong(target, 'lessons', 'released/lessons')) return 'lessons stand on top';
+  if (isAmong(file, ...BELOW_LESSONS) && isIn(target, 'lessons')) return 'lessons stand on top';
   if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
-  if (isAmong(target, ...SHARED) || OF_WORKER.includes(target)) return undefined;
-  return `the page may import ${[...SHARED, ...OF_WORKER].join(', ')}, but not ${target}`;
+  if (isAmong(target, ...SHARED)) return undefined;
+  return `the page may import ${SHARED.join(', ')}, but not ${target}`;
 }

@@ -1,6 +1,6 @@
 /** Behaviour follows from typed data. The result of `JSON.stringify` may be compared, stored or shown, but not searched. */
 import { expect, it } from 'vitest';
-import { isForTests, isIn, isNode, readSource, type SyntaxNode, sourceFiles, syntax } from './test-imports.ts';
+import { isForTests, isNode, readSource, type SyntaxNode, sourceFiles, syntax } from './test-imports.ts';
 
 /** The methods of a text that search it, and those of a pattern that search their argument. */
 const OF_TEXT = [
@@ -60,7 +60,9 @@ function searchesIn(file: string, source: string): string[] {
 }
 
 it('nothing searches serialised JSON', () => {
-  const files = sourceFiles().filter((file) => !isForTests(file) && !isIn(file, 'released') && !WRITERS.includes(file));
+  const files = sourceFiles().filter(
+    (file) => !isForTests(file) && !file.includes('/released/') && !WRITERS.includes(file),
+  );
   const found = files.flatMap((file) => {
     const source = readSource(file);
     return source.includes('JSON.stringify') ? searchesIn(file, source) : [];

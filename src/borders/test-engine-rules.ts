@@ -18,6 +18,7 @@ const FLOORS = [
   'inputs',
   'observe',
   'parts',
+  'released',
 ];
 
 /** The types of facts, which are the same in every language. */
@@ -55,61 +56,54 @@ const RULES: Readonly<Record<string, Rule>> = {
       ? undefined
       : 'the model imports only itself and the types of facts',
   runs(file, arrow) {
-    if (!isIn(file, 'runs/schema')) return whyWrongAboveEngine(arrow, ['runs', 'released']);
+    if (!isIn(file, 'runs/schema')) return whyWrongAboveEngine(arrow, ['runs']);
     return isAmong(arrow.target, 'runs/schema', 'engine', 'model', 'words', 'languages/en')
       ? undefined
       : "the schemas know only the engine's tables, the model and words";
   },
-  released: (_file, { target, isType }) =>
-    target === undefined ||
-    isAmong(target, 'released', 'lessons', 'engine', 'model') ||
-    (isType && isIn(target, 'own-app/report'))
-      ? undefined
-      : 'the readers of old formats know no worker and no page',
   lessons: whyWrongInLessons,
   classroom: (_file, { target, isType }) =>
     target === undefined || isType || isAmong(target, 'classroom', 'model')
       ? undefined
       : 'a classroom knows only the types of what it carries',
-  server(file, { specifier, target }) {
-    if (!isIn(file, 'server/headless')) return isAmong(target, 'ui', 'scene') ? 'a server does not know ui' : undefined;
-    return /^(react|@xyflow)/.test(specifier) || isAmong(target, 'ui/pages', 'ui/stage/Diagram')
-      ? 'what draws without a browser has no React'
-      : undefined;
-  },
-  figures: (_file, { target }) => (isAmong(target, 'ui') ? 'a figure is read and recorded without a page' : undefined),
+  server: whyWrongWithoutPage,
+  headless: whyWrongWithoutPage,
+  figures: whyWrongWithoutPage,
   'own-app': whyWrongInOwnApp,
   worker: (_file, arrow) =>
-    whyWrongAboveEngine(arrow, ['worker', 'runs', ...SERVICES, ...(arrow.isType ? ['lessons/format'] : [])]),
+    whyWrongAboveEngine(arrow, ['worker', 'runs', 'loading', ...SERVICES, ...(arrow.isType ? ['lessons/format'] : [])]),
   engine: whyWrongInEngine,
 };
 
-/** `import` and `play` run in the worker, and `report` in the page or the command. They meet only in the model and `shared`. */
+function whyWrongWithoutPage(_file: string, { specifier, target }: Import): string | undefined {
+  return /^(react|@xyflow)/.test(specifier) || isAmong(target, 'ui') ? 'this runs without a page' : undefined;
+}
+
+/** `import` and `play` run in the worker, and the others in the page or the command. They meet only in the model and `shared`. */
 function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
   const { target } = arrow;
   const [, layer = ''] = file.split('/');
   if (isAmong(target, 'own-app/shared', 'model')) return undefined;
   if (layer === 'shared') return 'what the layers share knows only the model';
-  if (!['import', 'play', 'report'].includes(layer))
-    return 'a folder that is no layer: use shared, import, play or report';
+  if (!['import', 'play', 'report', 'wording'].includes(layer))
+    return 'a folder that is no layer: use shared, import, play, report or wording';
   if (isAmong(target, 'own-app'))
     return isAmong(target, `own-app/${layer}`)
       ? undefined
       : 'the layers of own-app meet only in the model and in shared';
-  if (layer !== 'report') return whyWrongAboveEngine(arrow, ['runs']);
-  return isAmong(target, 'model', 'words', 'languages/en', 'client/export/replay', 'released/drills')
+  if (layer === 'import' || layer === 'play') return whyWrongAboveEngine(arrow, ['runs']);
+  return isAmong(target, 'model', 'words', 'languages/en', 'replay')
     ? undefined
     : 'a report knows only the model, words and a replay';
 }
 
 function whyWrongInLessons(file: string, arrow: Import): string | undefined {
   const { target } = arrow;
-  if (isAmong(withoutEnding(file), ...LESSONS_IN_WORKER))
-    return whyWrongAboveEngine(arrow, ['lessons', 'released', 'runs']);
+  if (isAmong(withoutEnding(file), ...LESSONS_IN_WORKER)) return whyWrongAboveEngine(arrow, ['lessons', 'runs']);
   if (isAmong(target, 'engine', ...LESSONS_IN_WORKER))
     return file === LESSON_READER ? undefined : 'only the reader of lessons knows the engine';
   return target === undefined ||
-    isAmong(target, 'lessons', 'runs/schema', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client')
+    isAmong(target, 'lessons', 'runs/schema', 'model', 'words', 'languages/en', 'scene/kit', 'replay')
     ? undefined
     : 'lessons know no worker and no page';
 }
@@ -144,8 +138,6 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   // Only the entry for Node adds English sentences to the facts.
   if (isIn(target, 'words') && file === 'engine/sentences.ts') return undefined;
   if (target === 'engine/sentences' && file !== 'engine/index.ts') return 'the engine emits facts, not sentences';
-  // Only a program can bring a snapshot of another engine.
-  if (isIn(target, 'released/snapshots') && file === 'engine/index.ts') return undefined;
   if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
   if (isIn(file, 'engine/kernel'))
     return isIn(target, 'engine/kernel') ||

@@ -22,7 +22,7 @@ export function wrongImports(rule: Rule, file: string, source = readSource(file)
 
 /** Whether a file belongs to the page: everything that engine.test.ts has no rule for. */
 export const isOfPage = (file: string): boolean =>
-  !/^(model|words|languages|engine|runs|released|worker|lessons|server|classroom|figures|own-app)\//.test(file);
+  !/^(model|words|languages|engine|runs|worker|headless|lessons|server|classroom|figures|own-app)\//.test(file);
 
 export interface Import {
   /** What is written between the quotes. */
@@ -49,11 +49,11 @@ export function readSource(file: string): string {
   return readFileSync(new URL(file, SOURCES), 'utf8');
 }
 
-export function isForTests(file: string): boolean {
-  return (
-    /\.test\.tsx?$|\/test-[^/]*\.ts$/.test(file) || /^(engine|scene|scene\/close-ups\/ideas)\/testing\//.test(file)
-  );
-}
+export const isTest = (file: string): boolean => /\.test\.tsx?$/.test(file);
+
+/** A test, or a helper of tests. */
+export const isForTests = (file: string): boolean =>
+  isTest(file) || /(^|\/)(test-[^/]*$|testing[/.]|testing$)/.test(file);
 
 export const withoutEnding = (file: string): string => file.replace(/\.tsx?$/, '');
 

@@ -23,7 +23,6 @@ import type { Act } from '../model/protocol/act.ts';
 import { NO_BLAME, withBlame } from '../model/protocol/blame.ts';
 import type { Prognosis } from '../model/protocol/diagnosis.ts';
 import { readAct } from '../model/runs/read-act.ts';
-import { restartedState } from '../released/snapshots/restart.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
@@ -34,6 +33,7 @@ import type { Moment } from './kernel/moment.ts';
 import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
 import { loadAllParts } from './parts.ts';
+import { restartedState } from './released/restart.ts';
 import {
   type ActiveFault,
   type Answer,

@@ -8,7 +8,7 @@ import { ARCHITECTURE, type FigureLayout, forSlide, sizeOf } from '../model/figu
 import type { Drawing } from '../scene/figure/drawing.ts';
 import type { Touchable } from '../scene/figure/film.ts';
 import { PROGRAMS } from '../scene/map/architecture/text.ts';
-import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { flawsOf, textOf } from '../testing/scenes/flaws.ts';
 import { checkFigure, loadFigures, readFigure, record, stillOf } from './index.ts';
 
 await loadFigures();

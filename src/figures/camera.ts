@@ -1,5 +1,6 @@
 /** Draws a figure's cluster as it is now: as the map with its cards, as the picture of an idea, or as another view. */
 
+import { answered, type WatchedCluster } from '../headless/scene.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { architectureRoom, type FigureLayout, sizeOf } from '../model/figures/size.ts';
@@ -23,7 +24,6 @@ import { type Rewording, reworded, rewordingOf, withWords } from '../scene/kit/s
 import type { Picture } from '../scene/kit/sheet/sheet.ts';
 import { loadPicture } from '../scene/pictures.ts';
 import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
-import { answered, type WatchedCluster } from '../server/headless/scene.ts';
 import { partNamed } from './architecture.ts';
 import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/build/gallery-page.ts';
+import { loadAllViews } from '../headless/scene.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { pictureFlaws } from '../scene/close-ups/ideas/testing/flaws.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { findingsOf as findingsInLesson } from '../server/commands/lesson-findings.ts';
-import { loadAllViews } from '../server/headless/scene.ts';
+import { pictureFlaws } from '../testing/pictures/flaws.ts';
+import { flawsOf, textOf } from '../testing/scenes/flaws.ts';
 import { flowsIn } from './flows.ts';
 import { checkFigure, loadFigures, readFigure, record, sceneAt } from './index.ts';
 

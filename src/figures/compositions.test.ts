@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { sizeOf } from '../model/figures/size.ts';
 import { outlinesOf } from '../scene/figure/highlight.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { flawsOf, textOf } from '../testing/scenes/flaws.ts';
 import { checkFigure, type FilmFrame, loadFigures, readFigure, record, stillOf } from './index.ts';
 
 await loadFigures();

@@ -3,9 +3,9 @@ import { actionsOf } from '../lessons/draft/actions-of-run.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { Run, RunInput } from '../model/runs/run.ts';
 import { choicesToSave } from '../runs/saving/saved-choices.ts';
-import { TESTED_IDEAS } from '../scene/close-ups/ideas/testing/languages.ts';
-import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';
+import { TESTED_IDEAS } from '../testing/pictures/languages.ts';
+import { Reader } from '../testing/pictures/reader.ts';
 import { figureText } from '../ui/lessons/as-figure/figure-text.ts';
 import { checkFigure, loadFigures, readFigure } from './index.ts';
 

@@ -5,7 +5,7 @@ import { BAD } from '../scene/kit/colours.ts';
 import { bottom } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { workload } from '../scene/kit/sheet/examples.ts';
-import { textOf } from '../scene/testing/flaws.ts';
+import { textOf } from '../testing/scenes/flaws.ts';
 import { figureAt } from './controls/values.ts';
 import { withField } from './files.ts';
 import { loadFigures, readFigure, record } from './index.ts';

@@ -1,6 +1,6 @@
 /** `figures/engine.js`: runs figures in a reader's browser. What it loads on demand is in classic scripts beside it. */
 import { addPart, loadMissingPartsWith } from '../engine/kernel/parts.ts';
-import { allowParts, importPartNow } from '../worker/part-scripts.ts';
+import { allowParts, importPartNow } from '../loading/part-scripts.ts';
 import { type Job, type Reply, replyTo } from './jobs.ts';
 
 export interface FigureEngineScope {

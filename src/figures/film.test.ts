@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { type FigureLayout, WIDE_FROM } from '../model/figures/size.ts';
 import { centre, distanceTo, type Point } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
-import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { flawsOf, textOf } from '../testing/scenes/flaws.ts';
 import { type Film, frameAt, loadFigures, readFigure, record, sceneAt } from './index.ts';
 
 await loadFigures();

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Figure } from '../model/figures/figure.ts';
 import { forSlide } from '../model/figures/size.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { flawsOf, textOf } from '../testing/scenes/flaws.ts';
 import { checkFigure, type FilmFrame, loadFigures, readFigure, record, stillOf } from './index.ts';
 
 await loadFigures();

@@ -1,9 +1,9 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
 
-import type { Mirror } from '../client/mirror/mirror.ts';
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
+import type { Mirror } from '../replay/mirror/mirror.ts';
 import { situationOf, wordsOfVerdict } from '../scene/health/at-rest.ts';
 import { summaryOf } from '../scene/health/summary.ts';
 import type { Examined, Said } from '../scene/health/what-is-said.ts';

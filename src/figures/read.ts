@@ -2,6 +2,7 @@
 
 import { readYaml } from '../engine/api/read-yaml.ts';
 import { mistakeInPart } from '../lessons/read/read.ts';
+import { withStepsCounted } from '../lessons/released/upgrade.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { type Fields, isFields, scalarsIn } from '../model/api/unvalidated.ts';
 import { allSteps, stepListsOf } from '../model/figures/actions.ts';
@@ -18,8 +19,6 @@ import { isWholeMap, namesInShow, type Outline, partsIn } from '../model/figures
 import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
-import { extrasOfOlderFigure } from '../released/figures/extras.ts';
-import { withStepsCounted } from '../released/lessons/upgrade.ts';
 import { CLUSTER } from '../runs/schema/actions.ts';
 import { type Complaint, complaintsOf } from '../runs/schema/check.ts';
 import { lineIn, spelledOut } from '../runs/schema/read.ts';
@@ -34,6 +33,7 @@ import { FILE_IN_COMMAND, filesIn, isInline, laptopName, objectsIn } from './fil
 import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
 import { parseManifests, parseStep } from './parse.ts';
+import { extrasOfOlderFigure } from './released.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
 import { spellOut } from './short-forms.ts';
 import { listed } from './spellers.ts';

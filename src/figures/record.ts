@@ -1,6 +1,8 @@
 /** Runs a figure in a cluster of its own, with the runner of lessons, and records it as a film. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
+import { watchCluster } from '../headless/scene.ts';
+import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';
 import type { Stop } from '../lessons/format/lesson.ts';
 import { sleepMsOf } from '../model/figures/actions.ts';
 import {
@@ -23,8 +25,6 @@ import { errorAt } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
 import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
-import { watchCluster } from '../server/headless/scene.ts';
-import { TrafficAudit, type TrafficFinding } from '../server/headless/traffic-audit.ts';
 import { figureAt } from './controls/values.ts';
 import { defaultsOf } from './defaults.ts';
 import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';

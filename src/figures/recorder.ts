@@ -1,13 +1,13 @@
 /** Looks at a cluster while a figure runs in it, and keeps each picture that differs from the last. */
 
-import type { Mirror } from '../client/mirror/mirror.ts';
+import type { WatchedCluster } from '../headless/scene.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import { isIdea } from '../model/view-addresses.ts';
+import type { Mirror } from '../replay/mirror/mirror.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import type { FilmFrame, Spans, Touchable, Way } from '../scene/figure/film.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
 import { whatIsSaid } from '../scene/health/what-is-said.ts';
-import type { WatchedCluster } from '../server/headless/scene.ts';
 import { beatText } from '../words/index.ts';
 import { hiddenIn } from './architecture.ts';
 import { Camera, type Framing } from './camera.ts';

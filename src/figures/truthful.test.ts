@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Figure } from '../model/figures/figure.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { textOf } from '../scene/testing/flaws.ts';
+import { textOf } from '../testing/scenes/flaws.ts';
 import { checkFigure, loadFigures, readFigure, record } from './index.ts';
 
 await loadFigures();

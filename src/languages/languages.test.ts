@@ -12,7 +12,7 @@ const COMPLETE = ['de', 'es'];
 const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
-cluster.apply(readFileSync('src/ui/features/examples/nginx-deployment.yaml', 'utf8'));
+cluster.apply(readFileSync('src/examples/nginx-deployment.yaml', 'utf8'));
 const look = new Lookahead(cluster, 'parts', cluster.now + 20_000);
 while (!look.goOn(() => false));
 

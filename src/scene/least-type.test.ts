@@ -1,12 +1,12 @@
 /** Every view on the stage, in the rooms of a desktop, a phone, an embed and a slide. */
 import { expect, it } from 'vitest';
+import { answered } from '../headless/scene.ts';
 import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
-import { answered } from '../server/headless/scene.ts';
+import { clusterOf } from '../testing/scenes/clusters.ts';
+import { flawsOf } from '../testing/scenes/flaws.ts';
 import type { Focus } from './kit/focus.ts';
 import type { Size } from './kit/geometry.ts';
 import type { Scene } from './kit/scene.ts';
-import { clusterOf } from './testing/clusters.ts';
-import { flawsOf } from './testing/flaws.ts';
 import { loadView } from './views.ts';
 
 const GUIDED = { touch: [], hasNote: false, isSilent: false };

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-export const SAMPLES = 'src/released/testdata/';
+export const SAMPLES = 'src/testing/testdata/released/';
 
 /** The text of a file such as `17140cd0/drill.json`. One that ends in `.gz` is unpacked. */
 export function sample(path: string): string {

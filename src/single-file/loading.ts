@@ -14,7 +14,7 @@ const typeOf = (path: string): string => `${TYPES[path.replace(/.*\./, '')] ?? '
 const blobUrl = (path: string, ...parts: string[]): string =>
   URL.createObjectURL(new Blob(parts, { type: typeOf(path) }));
 
-/** What start.ts leaves in the global scope: see src/ui/kit/single-file.ts. */
+/** What start.ts leaves in the global scope: see src/single-file/scope.ts. */
 const OWN_LOCATION = 'const location=orreryFile.location;';
 
 const isOfWorker = (path: string): boolean => /\.worker-[^/]*\.js$/.test(path);

@@ -1,9 +1,10 @@
 /** The script of orrery.html. It unpacks the site, and turns the document into the page that the address names. */
-import type { SingleFileScope } from '../ui/kit/single-file.ts';
+
 import { Addresses } from './addresses.ts';
 import { ADDITIONS_ID, type Additions, FILES_ID, type Files, SINGLE_FILE } from './contents.ts';
 import { redirectLoading } from './loading.ts';
 import { locationIn, redirectNavigation } from './navigation.ts';
+import type { SingleFileScope } from './scope.ts';
 
 const contentOf = (id: string): string => document.getElementById(id)?.textContent ?? '';
 

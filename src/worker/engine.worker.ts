@@ -1,7 +1,7 @@
+import { allowParts } from '../loading/part-scripts.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { piecesOf } from './frames/frame-pieces.ts';
 import { type EngineScope, openEngine } from './open.ts';
-import { allowParts } from './part-scripts.ts';
 
 allowParts('engine');
 

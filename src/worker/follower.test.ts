@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadAllParts } from '../engine/parts.ts';
-import web from '../ui/features/examples/web.yaml?raw';
+import web from '../examples/web.yaml?raw';
 import { TestHost } from './test-host.ts';
 
 loadAllParts();

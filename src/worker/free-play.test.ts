@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
 import { bySuite, SEED } from '../engine/testing/effort.ts';
 import { Dice } from '../engine/testing/known-causes/random-app.ts';
+import web from '../examples/web.yaml?raw';
 import type { Act } from '../model/protocol/act.ts';
 import type { Run } from '../model/runs/run.ts';
-import web from '../ui/features/examples/web.yaml?raw';
 import { FINISHED_MS } from './free-play.ts';
 import { TestHost } from './test-host.ts';
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { Mirror } from '../client/mirror/mirror.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
@@ -7,8 +6,9 @@ import type { Query } from '../model/channel/query.ts';
 import type { Run } from '../model/runs/run.ts';
 import { MOST_EVENTS } from '../model/runs/sizes.ts';
 import type { Frame } from '../model/state/frame.ts';
+import { Mirror } from '../replay/mirror/mirror.ts';
 import { fleetView } from '../scene/map/fleet/index.ts';
-import { textOf } from '../scene/testing/flaws.ts';
+import { textOf } from '../testing/scenes/flaws.ts';
 import { joinPieces, piecesOf } from './frames/frame-pieces.ts';
 import { PageObjects } from './frames/page-objects.ts';
 import { Host } from './host.ts';

@@ -1,10 +1,11 @@
 /** Turns a sequence of scenes with captions into a video or a GIF. Each encoder is loaded when it is first used. */
+
+import { TEXT } from '../../replay/text.ts';
 import { type Caption, captionOf, captionScene } from '../../scene/kit/caption.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { canvasFor, clear, paintScene } from './canvas.ts';
 import { type Look, paletteOf } from './palette.ts';
-import { TEXT } from './text.ts';
 
 export interface MovieFrame {
   readonly scene: Scene;

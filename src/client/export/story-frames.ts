@@ -1,6 +1,8 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
 
 import { isLessonMap } from '../../model/view-addresses.ts';
+import type { Replay } from '../../replay/replay.ts';
+import type { Step } from '../../replay/steps.ts';
 import { progressOf, whatIsSaid } from '../../scene/health/what-is-said.ts';
 import { Beads } from '../../scene/kit/beads.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
@@ -10,8 +12,6 @@ import type { Scene } from '../../scene/kit/scene.ts';
 import { Motion } from '../../worker/playback/pace.ts';
 import { Glides } from './glides.ts';
 import type { MovieFrame } from './movie.ts';
-import type { Replay } from './replay.ts';
-import type { Step } from './steps.ts';
 
 export interface Filming {
   readonly view: string;

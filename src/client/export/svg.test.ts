@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import { sceneOf, watchCluster } from '../../headless/scene.ts';
 import { IDEAS, VIEW_NAMES } from '../../model/view-addresses.ts';
 import { APP_COLOURS, BRAND, CANVAS, mix, pale } from '../../scene/kit/colours.ts';
-import { manifestsOf } from '../../scene/testing/clusters.ts';
-import { sceneOf, watchCluster } from '../../server/headless/scene.ts';
+import { manifestsOf } from '../../testing/scenes/clusters.ts';
 import { paletteOf } from './palette.ts';
 import { svgOf } from './svg.ts';
 

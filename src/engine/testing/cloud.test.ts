@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import app from '../../examples/load-balancer.yaml?raw';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
 import controller from '../../ui/features/cloud/cloud-controller-manager.yaml?raw';
-import app from '../../ui/features/examples/load-balancer.yaml?raw';
 import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../index.ts';
 import { health } from '../observe/health.ts';
 import { claim, live, on, podOf, user } from './storage.ts';

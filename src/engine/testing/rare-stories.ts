@@ -1,14 +1,14 @@
 /** Stories that lead to the kinds of steps that those of stories.ts do not have. */
 
+import definition from '../../examples/custom-definition.yaml?raw';
+import gateway from '../../examples/gateway.yaml?raw';
+import balanced from '../../examples/load-balancer.yaml?raw';
+import statefulset from '../../examples/statefulset.yaml?raw';
+import volume from '../../examples/volume.yaml?raw';
+import web from '../../examples/web.yaml?raw';
 import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 import type { Act } from '../../model/protocol/act.ts';
 import type { Fault } from '../../model/state/faults.ts';
-import definition from '../../ui/features/examples/custom-definition.yaml?raw';
-import gateway from '../../ui/features/examples/gateway.yaml?raw';
-import balanced from '../../ui/features/examples/load-balancer.yaml?raw';
-import statefulset from '../../ui/features/examples/statefulset.yaml?raw';
-import volume from '../../ui/features/examples/volume.yaml?raw';
-import web from '../../ui/features/examples/web.yaml?raw';
 import type { ClusterOptions } from '../index.ts';
 import { perform } from '../inputs/acts/acts.ts';
 import { GATEWAY_API, type StoryToTell } from './stories.ts';

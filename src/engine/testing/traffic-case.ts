@@ -1,5 +1,5 @@
+import controller from '../../examples/ingress.yaml?raw';
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
-import controller from '../../ui/features/examples/ingress.yaml?raw';
 import {
   type ClusterOptions,
   createCluster,

@@ -1,5 +1,6 @@
 /** Tries a figure's controls as readers might, in a number of runs that grows only with the number of controls. */
 
+import { TrafficAudit } from '../../headless/traffic-audit.ts';
 import { sleepMsOf } from '../../model/figures/actions.ts';
 import {
   firstValueOf,
@@ -14,7 +15,6 @@ import {
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { FilmFrame } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Tick } from '../../scene/figure/live.ts';
-import { TrafficAudit } from '../../server/headless/traffic-audit.ts';
 import { LiveRun } from '../live/run.ts';
 import type { Recorded, RecordOptions } from '../record.ts';
 import { TEXT } from '../text.ts';

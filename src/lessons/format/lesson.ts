@@ -14,7 +14,7 @@ export const MARKING_RULES = 4;
 export const CHECKED_SEEDS = 10;
 
 export interface Lesson {
-  /** src/released/lessons/upgrade.ts turns the files of format 1 into this one. */
+  /** src/lessons/released/upgrade.ts turns the files of format 1 into this one. */
   readonly lesson: 2;
   /** Raised when its stops are rewritten, so that a place that was saved in the old ones opens in their text. */
   readonly revision?: number;
@@ -148,7 +148,7 @@ export interface Marked {
   readonly always?: readonly Invariant[];
   /** Whether the work has to survive the replacement of its pods. Strict marking works that out if it is absent. */
   readonly lasts?: boolean;
-  /** A typed line counts as a change by its text. Only src/released/lessons/hand-ins.ts sets it. */
+  /** A typed line counts as a change by its text. Only src/lessons/released/hand-ins.ts sets it. */
   readonly guessesChanges?: true;
 }
 

@@ -157,7 +157,7 @@ it.each([
 });
 
 it('a hand-in without the hash of the files gets a note if its replay shows that they differ', () => {
-  const old = JSON.parse(readFileSync('src/released/testdata/dbdfc09f/open-a-shop.hand-in.json', 'utf8'));
+  const old = JSON.parse(readFileSync('src/testing/testdata/released/dbdfc09f/open-a-shop.hand-in.json', 'utf8'));
   expect(rowOf(old, lessonOf(COMPLETE_EXAMPLE.replace('cpu: 500m', 'cpu: 1500m')))).toMatchObject({
     points: [0, 1, 0, 1],
     notes: [expect.stringMatching(/name shop-58b957c9b6-7zf7s, which the replay never creates/)],

@@ -9,9 +9,8 @@ import { writeFileAct } from '../../model/laptop.ts';
 import { unlessStuck } from '../../model/steps/setback.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
-import { possibleRulesOf, underRules } from '../../released/lessons/hand-ins.ts';
-import { withSourceOfCalls } from '../../released/runs/old-files.ts';
 import { History } from '../../runs/history/history.ts';
+import { withSourceOfCalls } from '../../runs/released/old-files.ts';
 import { runOf } from '../../runs/saving/run-of.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
@@ -35,6 +34,7 @@ import { streakOf } from '../mark/goals.ts';
 import { exercisesOf, followInvariants, withFindingsOf } from '../mark/invariants.ts';
 import { tickTasks } from '../mark/tasks.ts';
 import { enter, play } from '../play/stops.ts';
+import { possibleRulesOf, underRules } from '../released/hand-ins.ts';
 import { checksOf } from './checks.ts';
 import { likeliestOf } from './disputes.ts';
 

@@ -3,8 +3,8 @@
 import type { Condition, Range, Where } from '../../model/steps/conditions.ts';
 import { asWritten } from '../../model/text/as-written.ts';
 import type { Check } from '../format/calls.ts';
+import { fieldWordsOf } from '../format/field-words.ts';
 import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
-import { fieldWordsOf } from './field-words.ts';
 import { TEXT } from './homework-text.ts';
 
 export interface CheckLine {

@@ -1,7 +1,6 @@
 /** The table of marks, for the page and for `kube-orrery grade`. */
 
 import { filled, type Names } from '../../model/steps/steps.ts';
-import { RELEASES } from '../../released/lessons/hand-ins.ts';
 import type { Check, Grade } from '../format/calls.ts';
 import {
   type Choice,
@@ -14,6 +13,7 @@ import {
 } from '../format/homework.ts';
 import { DONT_KNOW, type Lesson, type Stop } from '../format/lesson.ts';
 import { variablesOf } from '../format/variation.ts';
+import { RELEASES } from '../released/hand-ins.ts';
 import { lineOf } from './check-lines.ts';
 import { likenessOf, tracesOf } from './copies.ts';
 import { plainName, readHandIn } from './hand-in.ts';

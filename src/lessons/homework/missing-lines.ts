@@ -2,10 +2,10 @@
 
 import type { Condition, Where } from '../../model/steps/conditions.ts';
 import type { Check } from '../format/calls.ts';
+import { fieldWordsOf } from '../format/field-words.ts';
 import type { Told } from '../format/lesson.ts';
 import { textOfFailure } from './attempt-text.ts';
 import { causesOf, rangeOf, testOf } from './check-lines.ts';
-import { fieldWordsOf } from './field-words.ts';
 import { TEXT } from './homework-text.ts';
 
 const WORDS = TEXT.missing;

@@ -1,7 +1,7 @@
 import { choicesUpTo, createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { objectOfChoice } from '../../model/runs/run.ts';
 import type { Finding, Names } from '../../model/steps/steps.ts';
-import { OldNames, wordsIn } from '../../released/runs/old-names.ts';
+import { OldNames, wordsIn } from '../../runs/released/old-names.ts';
 
 /** Every name that the cluster has generated, oldest first. */
 function generatedNames(cluster: SimulatedCluster) {

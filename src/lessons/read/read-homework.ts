@@ -1,9 +1,9 @@
 import { readJson } from '../../model/text/read-json.ts';
-import { upgradedHomework } from '../../released/lessons/upgrade.ts';
 import { complaintsOf } from '../../runs/schema/check.ts';
 import type { Homework } from '../format/homework.ts';
 import { MAX_LESSON_BYTES } from '../format/lesson.ts';
 import { TEXT } from '../homework/homework-text.ts';
+import { upgradedHomework } from '../released/upgrade.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 
 /** Where homework lacks what a lesson has to have. */

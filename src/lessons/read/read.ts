@@ -2,7 +2,6 @@ import { readYaml } from '../../engine/api/read-yaml.ts';
 import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
 import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
-import { upgradedFile } from '../../released/lessons/upgrade.ts';
 import { type Complaint, complaintsOf } from '../../runs/schema/check.ts';
 import { typeOf } from '../../runs/schema/forms.ts';
 import { type Mistake, mistakeAt, mistakesIn, notYaml, ofCluster, spelledOut } from '../../runs/schema/read.ts';
@@ -17,9 +16,10 @@ import {
   type Variation,
 } from '../format/lesson.ts';
 import { MISCONCEPTIONS } from '../format/misconceptions.ts';
+import { withMarking } from '../format/strict-marking.ts';
 import { variablesOf } from '../format/variation.ts';
+import { upgradedFile } from '../released/upgrade.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
-import { withMarking } from './strict-marking.ts';
 
 export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly Mistake[] };
 

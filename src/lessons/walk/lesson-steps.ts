@@ -1,12 +1,12 @@
 /** The steps of a lesson in a replay, with their captions. Videos, handouts and `kube-orrery render` draw them. */
 
 import { createStore } from 'zustand/vanilla';
-import { beatStep, type Step } from '../../client/export/steps.ts';
 import type { Telling } from '../../model/protocol/story.ts';
 import type { PrintedLine } from '../../model/steps/printed-lines.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { type Files, filled } from '../../model/steps/steps.ts';
 import { isLessonMap } from '../../model/view-addresses.ts';
+import { beatStep, type Step } from '../../replay/steps.ts';
 import { linksOf } from '../../scene/kit/chain.ts';
 import { LOOK_BEYOND_MS, type StopData } from '../format/calls.ts';
 import { type Lesson, type Stop, shownAt, startOf } from '../format/lesson.ts';
@@ -16,7 +16,7 @@ import { variablesOf } from '../format/variation.ts';
 import { isStepOfStop, stopDataOf, type Visited, viewOfStop } from './visits.ts';
 import { Walk } from './walk.ts';
 import '../../words/index.ts';
-import type { Replay } from '../../client/export/replay.ts';
+import type { Replay } from '../../replay/replay.ts';
 import { TEXT as STAGE } from '../../scene/kit/diagram-text.ts';
 
 export interface LessonStep extends Step {

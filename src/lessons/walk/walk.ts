@@ -1,6 +1,6 @@
 /** Takes an engine through a lesson, for a page or an export. A stop is played once, and revisited by its times. */
 
-import type { Stepper } from '../../client/stepper.ts';
+import type { Stepper } from '../../replay/stepper.ts';
 import type { Entry, StopRun } from '../format/calls.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { firstNeededFor } from '../format/stop-kinds.ts';

@@ -1,12 +1,12 @@
 /** Runs a drill in an engine of its own, one failure at a time. */
 
-import type { Replay } from '../../client/export/replay.ts';
 import { workloadsIn } from '../../model/apps/app-map.ts';
 import type { Change } from '../../model/drill/changes.ts';
 import type { DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
 import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill/rows.ts';
 import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill/survey.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
+import type { Replay } from '../../replay/replay.ts';
 import { podExcessOf } from '../shared/pod-excess.ts';
 import { gainOf } from './gain.ts';
 import { refuseTooManyPods } from './limits.ts';

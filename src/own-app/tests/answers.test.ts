@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { GIB, sizeFor, sumOf } from '../../model/machines/node-sizes.ts';
 import { binding, role } from '../../scene/close-ups/ideas/access/attempt.ts';
+import { answerOf, drilled } from '../../testing/drills.ts';
 import { assumptionsOf } from '../report/assumptions.ts';
 import { reasonsOf } from '../report/causes.ts';
 import { findingsOf } from '../report/findings.ts';
 import { permissionsOf } from '../report/permissions.ts';
 import { warningsOf } from '../report/warnings.ts';
 import { app, CLAIM } from './test-apps.ts';
-import { answerOf, drilled } from './test-drills.ts';
 
 it('names the value of the chart that gives a database its volume, and blames no part that keeps no data', async () => {
   const part = (name: string, volumeMounts: object[]) =>

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { answerOf, drilled, wordsOf } from '../../testing/drills.ts';
 import { deployment, imported, object } from '../import/test-repositories.ts';
 import { findingsOf } from '../report/findings.ts';
 import { checkOf } from '../report/thresholds.ts';
 import { app, GRACEFUL } from './test-apps.ts';
-import { answerOf, drilled, wordsOf } from './test-drills.ts';
 
 it('follows a Service to one pod of a StatefulSet, and counts no requests where none arrive', async () => {
   const service = { selector: { 'statefulset.kubernetes.io/pod-name': 'back-0' } };

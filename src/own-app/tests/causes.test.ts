@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { answerOf, type Drilled, detailsOf, drilled } from '../../testing/drills.ts';
 import { type Finding, findingsOf } from '../report/findings.ts';
 import { questionsOf } from '../report/questions.ts';
 import { verdictOf } from '../report/verdict.ts';
 import { app, budget, CLAIM, DB, GRACEFUL } from './test-apps.ts';
-import { answerOf, type Drilled, detailsOf, drilled } from './test-drills.ts';
 
 describe('what the manifests say', () => {
   it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { answerOf, detailsOf, drilled } from '../../testing/drills.ts';
 import { warningsOf } from '../report/warnings.ts';
 import { app, redis, SHOP } from './test-apps.ts';
-import { answerOf, detailsOf, drilled } from './test-drills.ts';
 
 describe('a drill of policies and permissions', () => {
   it('counts requests at an entrance whose policy expects an ingress controller, and says how', async () => {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { inReplay } from '../../headless/pictures.ts';
 import { IN_CLOUD } from '../../model/drill/protocol.ts';
 import { type DrillRow, LEAD_SECONDS, lostIn, runOfRow } from '../../model/drill/rows.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
-import { inReplay } from '../../server/headless/pictures.ts';
+import { answerOf, type Drilled, detailsOf, drilled, wordsOf } from '../../testing/drills.ts';
 import { assumptionsOf } from '../report/assumptions.ts';
 import { largerSize } from '../report/capacity.ts';
 import { type Finding, findingsOf } from '../report/findings.ts';
@@ -11,7 +12,6 @@ import { asText } from '../report/formats.ts';
 import { headlineOf } from '../report/verdict.ts';
 import { warningsOf } from '../report/warnings.ts';
 import { app, budget, DB, GRACEFUL, SHOP } from './test-apps.ts';
-import { answerOf, type Drilled, detailsOf, drilled, wordsOf } from './test-drills.ts';
 
 describe('a drill', () => {
   it('finds what a rollout loses, gives the same result twice, and opens that very run', async () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Remedy } from '../../model/drill/protocol.ts';
 import { lostIn } from '../../model/drill/rows.ts';
+import { answerOf, detailsOf, drilled, wordsOf } from '../../testing/drills.ts';
 import { findingsOf } from '../report/findings.ts';
 import { asText } from '../report/formats.ts';
 import { patchOf } from '../report/patch.ts';
 import { headlineOf } from '../report/verdict.ts';
 import { app, DB, GRACEFUL, SHOP } from './test-apps.ts';
-import { answerOf, detailsOf, drilled, wordsOf } from './test-drills.ts';
 
 describe('the changes that a drill tries', () => {
   it('blames the only replica behind a call for a lost node, and proves that a second one helps', async () => {

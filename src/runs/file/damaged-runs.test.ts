@@ -5,7 +5,7 @@ import { damaged } from '../../engine/testing/arbitrary-text.ts';
 import { readRun, runFromPayload, runToPayload } from './run-file.ts';
 
 const files = ['deploy-and-node-death', 'ha-etcd-five'].map((name) =>
-  readFileSync(new URL(`../../released/testdata/${name}.json`, import.meta.url), 'utf8'),
+  readFileSync(new URL(`../../testing/testdata/released/${name}.json`, import.meta.url), 'utf8'),
 );
 
 /** A good file in which one value is any other. */

@@ -31,7 +31,7 @@ const refusal = (change: object): string => {
 };
 /** As the page of release 0.1 saved it. */
 const released = (file: string): string =>
-  readFileSync(new URL(`../../released/testdata/${file}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../testing/testdata/released/${file}`, import.meta.url), 'utf8');
 const RELEASED = ['deploy-and-node-death', 'ha-etcd-five', 'own-manifest'];
 const entered = (input: unknown): object => ({ inputs: [{ at: 5, after: 12, input }] });
 

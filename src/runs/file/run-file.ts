@@ -4,7 +4,7 @@ import type { Run, RunInput } from '../../model/runs/run.ts';
 import { MOST_WORKERS, tooManyWorkers } from '../../model/runs/sizes.ts';
 import { messageOf } from '../../model/text/mistake.ts';
 import { readJson } from '../../model/text/read-json.ts';
-import { withLeniency, withMinikube, withSourceOfCalls } from '../../released/runs/old-files.ts';
+import { withLeniency, withMinikube, withSourceOfCalls } from '../released/old-files.ts';
 import { fromPayload, toPayload } from './payload.ts';
 
 export { NewerRunError, RunError };

@@ -4,7 +4,7 @@ import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { isSystemNamespace } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import type { LoadReport, Run } from '../../model/runs/run.ts';
-import { isBundledConfigMap } from '../../released/runs/old-files.ts';
+import { isBundledConfigMap } from '../released/old-files.ts';
 
 type Ending = NonNullable<Run['ending']>;
 

@@ -13,7 +13,7 @@ interface Saved {
 }
 
 // The engine of dbdfc09f, in which load had few consequences, saved these runs with their results. Never update them.
-const SAVED: Saved[] = readFileSync(new URL('../../released/testdata/load-runs.jsonl', import.meta.url), 'utf8')
+const SAVED: Saved[] = readFileSync(new URL('../../testing/testdata/released/load-runs.jsonl', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n')
   .map((line) => JSON.parse(line));

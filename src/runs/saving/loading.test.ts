@@ -144,8 +144,9 @@ describe('a run that ends differently', () => {
   });
 
   const reportOn = (name: string) =>
-    open(readRun(readFileSync(new URL(`../../released/testdata/dcb86e3/${name}.json`, import.meta.url), 'utf8')))
-      .report;
+    open(
+      readRun(readFileSync(new URL(`../../testing/testdata/released/dcb86e3/${name}.json`, import.meta.url), 'utf8')),
+    ).report;
 
   it('names a command that fails in the middle of a line', () => {
     expect(reportOn('etcdctl').failing).toMatchObject([

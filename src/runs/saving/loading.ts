@@ -1,9 +1,9 @@
 import type { LoadReport, Missed, Run } from '../../model/runs/run.ts';
-import { newFailures, WRITES } from '../../released/runs/corrections.ts';
-import { RunOfFirstReleases } from '../../released/runs/first-releases.ts';
 import { titleOf } from '../history/act-title.ts';
 import type { History } from '../history/history.ts';
 import { type Script, scriptOf } from '../history/playhead.ts';
+import { newFailures, WRITES } from '../released/corrections.ts';
+import { RunOfFirstReleases } from '../released/first-releases.ts';
 import { differencesOf } from './ending.ts';
 
 const PATIENCE_MS = 120_000;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { type Finding, isOfUsers } from '../../model/protocol/diagnosis.ts';
-import { Reader } from '../close-ups/ideas/testing/reader.ts';
-import { type Watched, watch } from '../testing/clusters.ts';
-import { appManifest } from '../testing/random-apps.ts';
+import { Reader } from '../../testing/pictures/reader.ts';
+import { type Watched, watch } from '../../testing/scenes/clusters.ts';
+import { appManifest } from '../../testing/scenes/random-apps.ts';
 import { troubleOf } from './at-rest.ts';
 import { briefOf, linkOf } from './finding-text.ts';
 

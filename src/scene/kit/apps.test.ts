@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { watch } from '../testing/clusters.ts';
+import { watch } from '../../testing/scenes/clusters.ts';
 import { Apps } from './apps.ts';
 import { APP_COLOURS } from './colours.ts';
 import { workload } from './sheet/examples.ts';

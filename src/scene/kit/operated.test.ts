@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { operatedAt } from '../../model/apps/operated.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
+import { callingApps, objectsAlone } from '../../testing/scenes/calling-apps.ts';
+import { flawsOf, textOf } from '../../testing/scenes/flaws.ts';
 import { diagramView, plainDiagramView } from '../graph/diagram.ts';
 import { appsView } from '../graph/live/index.ts';
-import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
-import { flawsOf, textOf } from '../testing/flaws.ts';
 import { BAD } from './colours.ts';
 
 const SIZE = { width: 1200, height: 700 };

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import website from '../../examples/operator-object.yaml?raw';
+import { answered } from '../../headless/scene.ts';
 import template from '../../model/operator.yaml?raw';
-import { answered } from '../../server/headless/scene.ts';
-import website from '../../ui/features/examples/operator-object.yaml?raw';
+import { type Watched, watch } from '../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../testing/scenes/flaws.ts';
 import { controlPlaneView } from '../close-ups/control-plane/index.ts';
 import { appsView } from '../graph/live/index.ts';
-import { type Watched, watch } from '../testing/clusters.ts';
-import { flawsOf, textOf } from '../testing/flaws.ts';
 
 const SIZES = [1440, 1100, 390].map((width) => ({ width, height: 728 }));
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { sceneOf, watchCluster } from '../../server/headless/scene.ts';
-import { pictureFlaws } from '../close-ups/ideas/testing/flaws.ts';
-import { flawsOf } from '../testing/flaws.ts';
+import { sceneOf, watchCluster } from '../../headless/scene.ts';
+import { pictureFlaws } from '../../testing/pictures/flaws.ts';
+import { flawsOf } from '../../testing/scenes/flaws.ts';
 
 const SIZES = [
   { width: 1280, height: 620 },

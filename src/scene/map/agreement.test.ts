@@ -4,13 +4,12 @@ import { Lookahead } from '../../engine/cluster.ts';
 import { SEED } from '../../engine/testing/effort.ts';
 import { wordsOf } from '../../engine/testing/stories.ts';
 import { type Claim, disagreements } from '../../engine/testing/story-agreement.ts';
+import { answered } from '../../headless/scene.ts';
 import type { Node } from '../../model/api/generated/types.ts';
 import type { Beat } from '../../model/protocol/story.ts';
-import { answered } from '../../server/headless/scene.ts';
-import type { Scene } from '../kit/scene.ts';
-import type { Watched } from '../testing/clusters.ts';
-import { claimsOfHealth, percentOnMap } from '../testing/health-claims.ts';
-import { appManifest, THREE_TIERS } from '../testing/random-apps.ts';
+import type { Watched } from '../../testing/scenes/clusters.ts';
+import { claimsOfHealth, percentOnMap } from '../../testing/scenes/health-claims.ts';
+import { appManifest, THREE_TIERS } from '../../testing/scenes/random-apps.ts';
 import {
   anySituation,
   bringAbout,
@@ -18,8 +17,9 @@ import {
   MISTAKES,
   momentsOf,
   type RandomSituation,
-} from '../testing/situations.ts';
-import { claimsOnScene } from '../testing/step-claims.ts';
+} from '../../testing/scenes/situations.ts';
+import { claimsOnScene } from '../../testing/scenes/step-claims.ts';
+import type { Scene } from '../kit/scene.ts';
 import { loadView } from '../views.ts';
 
 const MAP = await loadView('map');

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createCluster, perform } from '../../engine/index.ts';
+import { sceneOf, type WatchedCluster, watchCluster } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import { sceneOf, type WatchedCluster, watchCluster } from '../../server/headless/scene.ts';
+import { flawsOf, textOf } from '../../testing/scenes/flaws.ts';
 import { BAD } from '../kit/colours.ts';
 import { creationStageOf } from '../kit/creation.ts';
 import type { Scene } from '../kit/scene.ts';
-import { flawsOf, textOf } from '../testing/flaws.ts';
 
 const focus = { guided: { touch: [], hasNote: false, isSilent: false, isInFrame: true, isInLab: true } };
 const mapOf = (watched: WatchedCluster, width = 720): Promise<Scene> =>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { perform } from '../../engine/inputs/acts/acts.ts';
+import { answered, watchCluster } from '../../headless/scene.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import { answered, watchCluster } from '../../server/headless/scene.ts';
+import { textOf } from '../../testing/scenes/flaws.ts';
 import type { Focus } from '../kit/focus.ts';
-import { textOf } from '../testing/flaws.ts';
 import { mapAt } from './index.ts';
 
 const base = createCluster({ seed: 1 });

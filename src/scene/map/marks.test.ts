@@ -1,16 +1,16 @@
 /** In free play, a mark keeps its place and its meaning while the reader looks at something else. */
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import { answered } from '../../headless/scene.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
-import { answered } from '../../server/headless/scene.ts';
 import '../../words/index.ts';
+import { falseClaims } from '../../testing/map/claims.ts';
+import { type Watched, watch } from '../../testing/scenes/clusters.ts';
+import { textOf } from '../../testing/scenes/flaws.ts';
+import { appManifest } from '../../testing/scenes/random-apps.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Box, Scene } from '../kit/scene.ts';
-import { type Watched, watch } from '../testing/clusters.ts';
-import { textOf } from '../testing/flaws.ts';
-import { appManifest } from '../testing/random-apps.ts';
 import { mapAt } from './index.ts';
-import { falseClaims } from './test-claims.ts';
 
 function running(): Watched {
   const watched = watch(createCluster({ seed: 1 }));

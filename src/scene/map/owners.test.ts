@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { answered } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import { answered } from '../../server/headless/scene.ts';
 import '../../words/index.ts';
+import { falseClaims } from '../../testing/map/claims.ts';
+import { anySize, type Watched, watch } from '../../testing/scenes/clusters.ts';
+import { textOf } from '../../testing/scenes/flaws.ts';
+import { appManifest, THREE_TIERS } from '../../testing/scenes/random-apps.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
-import { anySize, type Watched, watch } from '../testing/clusters.ts';
-import { textOf } from '../testing/flaws.ts';
-import { appManifest, THREE_TIERS } from '../testing/random-apps.ts';
 import { mapAt } from './index.ts';
-import { falseClaims } from './test-claims.ts';
 
 /** What windows of 1440 × 900 and 1280 × 720 leave for the map. */
 const LARGE = { width: 1440, height: 750 };

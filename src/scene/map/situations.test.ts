@@ -2,20 +2,20 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { answered } from '../../headless/scene.ts';
 import { MAP_LAYERS } from '../../model/map-layers.ts';
 import { isSystemKey } from '../../model/objects/keys.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
-import { answered } from '../../server/headless/scene.ts';
+import { falseClaims, orderOf } from '../../testing/map/claims.ts';
+import { anyFocus, anySize } from '../../testing/scenes/clusters.ts';
+import { textOf } from '../../testing/scenes/flaws.ts';
+import { inEachLanguage } from '../../testing/scenes/languages.ts';
+import { anySituation, momentsOf } from '../../testing/scenes/situations.ts';
 import { workloadShortOfPods } from '../health/shortfall.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { pictureView } from '../kit/sheet/frame.ts';
-import { anyFocus, anySize } from '../testing/clusters.ts';
-import { textOf } from '../testing/flaws.ts';
-import { inEachLanguage } from '../testing/languages.ts';
-import { anySituation, momentsOf } from '../testing/situations.ts';
 import { mapAt } from './index.ts';
 import { picture } from './lesson/picture.ts';
-import { falseClaims, orderOf } from './test-claims.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and `SCENE_MANIFESTS=FOLDER` tries other apps. */
 const folder = process.env.SCENE_MANIFESTS ?? 'src/engine/testdata/field/manifests';

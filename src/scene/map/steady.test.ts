@@ -3,24 +3,24 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { answered } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { isSystemKey, keyIn } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
-import { answered } from '../../server/headless/scene.ts';
 import '../../words/index.ts';
-import { wordCount } from '../close-ups/ideas/testing/flaws.ts';
+import { falseClaims } from '../../testing/map/claims.ts';
+import { wordCount } from '../../testing/pictures/flaws.ts';
+import { anyFocus, type Watched, watch } from '../../testing/scenes/clusters.ts';
+import { textOf } from '../../testing/scenes/flaws.ts';
+import { appManifest, THREE_TIERS, type Tier } from '../../testing/scenes/random-apps.ts';
+import { anyIncident, anySituation, bringAbout } from '../../testing/scenes/situations.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, overlaps, type Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
-import { anyFocus, type Watched, watch } from '../testing/clusters.ts';
-import { textOf } from '../testing/flaws.ts';
-import { appManifest, THREE_TIERS, type Tier } from '../testing/random-apps.ts';
-import { anyIncident, anySituation, bringAbout } from '../testing/situations.ts';
 import { mapAt } from './index.ts';
 import { panelPlaceIn } from './panel-place.ts';
-import { falseClaims } from './test-claims.ts';
 
 /** What the bars leave of 1440 × 900, of 1280 × 720 and of a phone. */
 const STAGES: readonly [Size, Size, Size] = [

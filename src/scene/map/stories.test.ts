@@ -4,8 +4,7 @@ import { perform } from '../../engine/inputs/acts/acts.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { disagreements } from '../../engine/testing/story-agreement.ts';
-import { answered, watchCluster } from '../../server/headless/scene.ts';
-import { scale } from '../kit/sheet/acts.ts';
+import { answered, watchCluster } from '../../headless/scene.ts';
 import {
   type AppPlan,
   anyStory,
@@ -13,8 +12,9 @@ import {
   type StoryPlan,
   storyOf,
   UNKNOWN_KIND,
-} from '../testing/random-stories.ts';
-import { claimsOnScene } from '../testing/step-claims.ts';
+} from '../../testing/scenes/random-stories.ts';
+import { claimsOnScene } from '../../testing/scenes/step-claims.ts';
+import { scale } from '../kit/sheet/acts.ts';
 import { loadView } from '../views.ts';
 
 const VIEWS = await Promise.all(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createCluster, perform } from '../../engine/index.ts';
-import { sceneOf, watchCluster } from '../../server/headless/scene.ts';
+import { sceneOf, watchCluster } from '../../headless/scene.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Box } from '../kit/scene.ts';
 

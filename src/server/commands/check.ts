@@ -1,13 +1,13 @@
 /** `kube-orrery check`, and `npm run lessons`. */
 
+import { EXAMPLES } from '../../examples/index.ts';
+import { loadAllViews } from '../../headless/scene.ts';
 import type { Trial } from '../../lessons/format/calls.ts';
 import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
 import type { Listener } from '../../lessons/prove/proof.ts';
 import { loadFigures } from '../figures/build.ts';
 import { figuresIn, findingsInFigure, lessonsIn, sourceOf } from '../figures/findings.ts';
-import { loadAllViews } from '../headless/scene.ts';
 import { checkLabs } from '../labs/check-labs.ts';
-import { EXAMPLES } from './examples.ts';
 import { contentAt, type Finding, reportOf, textAt } from './files.ts';
 import { findingsInFairness, findingsOf } from './lesson-findings.ts';
 import { type LimitArguments, Progress } from './progress.ts';

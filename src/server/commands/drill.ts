@@ -1,7 +1,8 @@
 /** `kube-orrery drill`. */
 
-import type { Replay } from '../../client/export/replay.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
+import { PictureError } from '../../headless/picture-error.ts';
+import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../model/drill/survey.ts';
 import { answersTo, lastAnswerTo } from '../../model/import/answers.ts';
@@ -23,11 +24,10 @@ import { checkOf, type Thresholds } from '../../own-app/report/thresholds.ts';
 import { plain } from '../../own-app/report/words.ts';
 import { answeredSettings } from '../../own-app/shared/answered-settings.ts';
 import { assumedBy, staleAnswers, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';
-import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf, type WantedImport } from '../headless/import.ts';
-import { PictureError } from '../headless/picture-error.ts';
-import { inReplay } from '../headless/pictures.ts';
+import type { Replay } from '../../replay/replay.ts';
 import { jsonAt, reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
+import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf, type WantedImport } from './reading/import.ts';
 import { type ImportArguments, importOf } from './repository.ts';
 
 export interface DrillArguments extends ImportArguments, LimitArguments, Thresholds {

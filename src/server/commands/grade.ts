@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { loadAllParts } from '../../engine/parts.ts';
+import { EXAMPLES } from '../../examples/index.ts';
 import { itemsOf } from '../../lessons/format/homework.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
 import { gradeOf } from '../../lessons/grade/grade.ts';
@@ -20,11 +21,10 @@ import {
 } from '../../lessons/homework/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../lessons/homework/hand-in.ts';
 import { TEXT } from '../../lessons/homework/homework-text.ts';
+import { versionOfHandIns } from '../../lessons/homework/released-homework.ts';
 import { readLesson } from '../../lessons/read/read.ts';
+import { loadReleasedTexts } from '../../lessons/released/load-released.ts';
 import type { Allowance } from '../../model/work.ts';
-import { loadReleasedTexts } from '../../released/lessons/load-released.ts';
-import { versionOfHandIns } from '../../released/lessons/released-homework.ts';
-import { EXAMPLES } from './examples.ts';
 import { contentAt, reportOf, textAt } from './files.ts';
 import { nameOfOriginal, ownLessonNamed } from './own-lessons.ts';
 import { type LimitArguments, Progress } from './progress.ts';

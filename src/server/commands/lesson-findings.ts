@@ -1,5 +1,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { PictureCheck } from '../../headless/lesson-pictures.ts';
+import { type Views, watchCluster } from '../../headless/scene.ts';
+import { TrafficAudit, type TrafficFinding } from '../../headless/traffic-audit.ts';
 import type { Doubt } from '../../lessons/format/calls.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { textOfDoubt } from '../../lessons/homework/homework-text.ts';
@@ -10,9 +13,6 @@ import { reviewOf } from '../../lessons/review/review.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
 import { lineIn } from '../../runs/schema/read.ts';
-import { PictureCheck } from '../headless/lesson-pictures.ts';
-import { type Views, watchCluster } from '../headless/scene.ts';
-import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';
 import type { Finding } from './files.ts';
 import { whyTooLarge } from './progress.ts';
 

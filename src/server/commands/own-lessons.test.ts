@@ -4,13 +4,13 @@ import { releasedTextsOf } from '../../../scripts/texts/released-lessons.ts';
 import { gradeOf } from '../../lessons/grade/grade.ts';
 import { rowsOf, totalOf, withGrade } from '../../lessons/homework/gradebook.ts';
 import { TEXT } from '../../lessons/homework/homework-text.ts';
+import { versionOfHandIns } from '../../lessons/homework/released-homework.ts';
 import { EXAMPLE, lessonOf } from '../../lessons/homework/test-example.ts';
-import { versionOfHandIns } from '../../released/lessons/released-homework.ts';
 import { run as check } from './check.ts';
 import { run as grade } from './grade.ts';
 import { folderWith, printedBy } from './test-command.ts';
 
-const FOLDER = 'src/released/testdata/lessons/';
+const FOLDER = 'src/testing/testdata/released/lessons/';
 const OLDER = `${FOLDER}dbdfc09f-first-pod.hand-in.json`;
 const NEWER = `${FOLDER}17140cd0-first-pod.hand-in.json`;
 const FIRST_POD = 'src/lessons/course/basics/first-pod.yaml';

@@ -1,9 +1,9 @@
 /** Orrery's own lessons, for the commands. */
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { EXAMPLES } from '../../examples/index.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { readLesson } from '../../lessons/read/read.ts';
-import { EXAMPLES } from './examples.ts';
 
 const BY_PATH = import.meta.glob<string>('../../lessons/course/**/*.yaml', {
   query: '?raw',

@@ -5,14 +5,14 @@ import { type Film, type FilmFrame, loadFigures, mistakeOf, record, sceneAt } fr
 import { whyLenient } from '../../figures/leniency.ts';
 import { type Recorded, type RecordOptions, usualMoves } from '../../figures/record.ts';
 import { hasFailedToStart } from '../../figures/setup.ts';
+import { PictureError } from '../../headless/picture-error.ts';
+import { placeOfStep, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { firstValueOf, isPlayable, listOfValues } from '../../model/figures/controls.ts';
 import { type Figure, type FigureMistake, plainText } from '../../model/figures/figure.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
 import { unlessStuck } from '../../model/steps/setback.ts';
 import { type FoundFigure, sourceOf } from '../figures/findings.ts';
 import { readFigureAt } from '../figures/site-files.ts';
-import { PictureError } from '../headless/picture-error.ts';
-import { placeOfStep, type Rendering, type Wanted } from '../headless/pictures.ts';
 import { reportOf } from './files.ts';
 
 interface Choices {

@@ -90,7 +90,7 @@ it('a lesson is drawn at its end, or at a step with its sentence', async () => {
 });
 
 it('a saved run is drawn at its end, or at a step', async () => {
-  const saved = 'src/released/testdata/deploy-and-node-death.json';
+  const saved = 'src/testing/testdata/released/deploy-and-node-death.json';
   expect(await render(saved)).toContain('is NotReady');
   expect(await render(saved, { step: '1' })).not.toContain('is NotReady');
 });

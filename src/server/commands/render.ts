@@ -4,6 +4,10 @@ import { basename, dirname, extname, resolve } from 'node:path';
 import { FONT_FACES } from '../../client/export/fonts.ts';
 import { type SvgFileOptions, svgOf } from '../../client/export/svg.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
+import { EXAMPLES } from '../../examples/index.ts';
+import { checkView } from '../../headless/framing.ts';
+import { PictureError } from '../../headless/picture-error.ts';
+import { pictureOfLesson, pictureOfRun, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { ofSetback } from '../../lessons/prove/proof.ts';
 import { readLesson } from '../../lessons/read/read.ts';
 import { StopError } from '../../lessons/walk/lesson-steps.ts';
@@ -16,13 +20,9 @@ import { ARCHIVE_NAME } from '../../own-app/shared/repository-files.ts';
 import { MAX_FILE_CHARS, type RunError, readRun } from '../../runs/file/run-file.ts';
 import { lineIn } from '../../runs/schema/read.ts';
 import { figuresIn } from '../figures/findings.ts';
-import { checkView } from '../headless/framing.ts';
-import { pictureOfManifests } from '../headless/manifests.ts';
-import { PictureError } from '../headless/picture-error.ts';
-import { pictureOfLesson, pictureOfRun, type Rendering, type Wanted } from '../headless/pictures.ts';
-import { EXAMPLES } from './examples.ts';
 import { findingInJson, reportOf, textAt } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
+import { pictureOfManifests } from './reading/manifests.ts';
 import { type ImportArguments, importOf, isFolder, isList } from './repository.ts';
 
 export interface RenderArguments extends LimitArguments, ImportArguments {

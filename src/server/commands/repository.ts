@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { PictureError } from '../../headless/picture-error.ts';
 import { ANSWERS_FILES, answersOfFlags } from '../../model/import/answers.ts';
 import type { Omission, Repository } from '../../model/import/protocol.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
@@ -15,9 +16,8 @@ import {
   MOST_REPOSITORY_BYTES,
   pathsToRead,
 } from '../../own-app/shared/repository-files.ts';
-import type { WantedImport } from '../headless/import.ts';
-import { PictureError } from '../headless/picture-error.ts';
 import { bytesAt, EMPTY, headAt, reportOf, textIn } from './files.ts';
+import type { WantedImport } from './reading/import.ts';
 
 export interface ImportArguments {
   /** Folders, files, packed charts, or `-` for the standard input. */

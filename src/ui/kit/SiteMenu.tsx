@@ -1,9 +1,9 @@
 import type { MouseEvent, ReactNode } from 'react';
+import { SINGLE_FILE_SITE } from '../../single-file/scope.ts';
 import { LANGUAGES } from '../../words/languages.ts';
 import { isMainPage, SITE, type SitePage, type SitePageId, sitePages } from '../../words/site-pages.ts';
 import { Logo } from './Logo.tsx';
 import { chooseLanguage } from './language.ts';
-import { SINGLE_FILE_SITE } from './single-file.ts';
 
 interface SiteMenuProps {
   readonly current: SitePageId;

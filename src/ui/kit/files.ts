@@ -1,5 +1,5 @@
 /** What the reader takes away from the page: files and texts. */
-import { SINGLE_FILE_SITE } from './single-file.ts';
+import { SINGLE_FILE_SITE } from '../../single-file/scope.ts';
 
 /** Safari reads a download only after the click is over. */
 const READ_BY_THEN_MS = 60_000;

@@ -1,6 +1,6 @@
-import { Stepper } from '../../client/stepper.ts';
 import type { Given, Result, Services } from '../../model/channel/calls.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
+import { Stepper } from '../../replay/stepper.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';
 import { TEXT } from './text.ts';

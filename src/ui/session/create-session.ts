@@ -1,5 +1,5 @@
-import { Mirror } from '../../client/mirror/mirror.ts';
 import type { ClusterSource } from '../../model/channel/source.ts';
+import { Mirror } from '../../replay/mirror/mirror.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
 import { reportInspected } from './inside.ts';

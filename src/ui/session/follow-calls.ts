@@ -1,6 +1,7 @@
 /** A lesson's users follow the calls between apps only if its author says so. Once the reader takes over, they always do. */
-import type { Mirror } from '../../client/mirror/mirror.ts';
+
 import { isOfUsers, type UsersSpec, WITH_CALLS } from '../../model/views/users.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { call } from './calls.ts';
 import { closeLesson, hasLesson } from './guide.ts';
 import { isInPast } from './seek.ts';

@@ -13,7 +13,7 @@ it('reads what has the right type, and nothing else', () => {
 });
 
 it('opens no dock that an earlier version had opened by itself', () => {
-  const file = new URL('../../released/testdata/own-manifest.storage.json', import.meta.url);
+  const file = new URL('../../testing/testdata/released/own-manifest.storage.json', import.meta.url);
   const kept = JSON.parse(readFileSync(file, 'utf8'))['orrery.preferences'];
   const opened = readPreferences(() => storageWith(kept));
   expect(opened).toEqual({

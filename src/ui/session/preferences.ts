@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Telling } from '../../model/protocol/story.ts';
-import { upgradedPreferences } from '../../released/preferences.ts';
+import { upgradedPreferences } from './released.ts';
 
 export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
 

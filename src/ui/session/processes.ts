@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { ComponentView } from '../../model/cluster.ts';
 import { componentOf } from '../../model/machines/address.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { useSession } from './context.ts';
 import { useAddresses } from './selectors.ts';
 

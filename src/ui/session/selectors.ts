@@ -1,9 +1,9 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ActiveFault, Caption, ComponentView, HealthLine, MachineView } from '../../model/cluster.ts';
 import { isMap, viewFor } from '../../model/view-addresses.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { type Comparison, comparisonStore } from './comparison.ts';
 import { useSession } from './context.ts';
 import type { Past } from './past.ts';

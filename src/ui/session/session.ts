@@ -1,5 +1,5 @@
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { ClusterSource } from '../../model/channel/source.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import type { ImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
 import type { Past } from './past.ts';

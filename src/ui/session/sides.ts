@@ -1,7 +1,7 @@
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import { componentOf, hostOf } from '../../model/machines/address.ts';
 import { wiresOf } from '../../model/state/links.ts';
 import type { Selection } from '../../model/state/selection.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { selectedNode } from './view.ts';
 
 /** In a large cluster the page knows most nodes' agents only from their machines. */

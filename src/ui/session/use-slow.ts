@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { ComponentView } from '../../model/cluster.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { useSession } from './context.ts';
 
 /** Figures that change faster than this can only flicker. */

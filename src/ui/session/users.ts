@@ -1,8 +1,8 @@
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { ANY_NODE, WITH_CALLS } from '../../model/views/users.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { attempt, followsCalls } from './cluster.ts';
 import { playUnlessPaused } from './reader-pause.ts';
 import { useMirror } from './selectors.ts';

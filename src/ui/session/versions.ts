@@ -1,5 +1,5 @@
-import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 
 /** The tags of the API servers' images. A hosted control plane has no pods, so the version of a node stands for it. */
 export function apiServerVersions(mirror: Mirror): string[] {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { Mirror } from '../../client/mirror/mirror.ts';
+import type { Mirror } from '../../replay/mirror/mirror.ts';
 import { REDRAW_AT_REST_MS } from '../../scene/kit/travel.ts';
 
 /** Motion is drawn on a canvas at every frame. The boxes need not follow the cluster more often than this. */

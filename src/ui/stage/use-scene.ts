@@ -6,7 +6,7 @@
  */
 import { use, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Position } from '../../client/mirror/mirror.ts';
+import type { Position } from '../../replay/mirror/mirror.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
 import type { Scene, View } from '../../scene/kit/scene.ts';

@@ -39,7 +39,7 @@ it('leaves out most frames of a step, and nothing that happened in it', () => {
 
 describe('while users send requests', () => {
   const host = new TestHost();
-  host.input({ act: 'apply', text: readFileSync('src/ui/features/examples/web.yaml', 'utf8') });
+  host.input({ act: 'apply', text: readFileSync('src/examples/web.yaml', 'utf8') });
   host.send({ type: 'speed', speed: 10 });
   host.pass(2_000);
   host.send({ type: 'speed', speed: 2 });

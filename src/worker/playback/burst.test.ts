@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { Forecaster } from '../forecaster.ts';
 import '../../engine/index.ts';
+import web from '../../examples/web.yaml?raw';
 import type { Act } from '../../model/protocol/act.ts';
-import web from '../../ui/features/examples/web.yaml?raw';
 import { TestHost } from '../test-host.ts';
 import { BURST_MS, WRITE_MS } from './burst.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import web from '../../ui/features/examples/web.yaml?raw';
+import web from '../../examples/web.yaml?raw';
 import { TestHost } from '../test-host.ts';
 
 /** The first step of the deletion's story has been told, and its answer is not known yet. */

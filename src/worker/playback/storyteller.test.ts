@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import web from '../../examples/web.yaml?raw';
 import type { Beat } from '../../model/protocol/story.ts';
 import { readRun } from '../../runs/file/run-file.ts';
-import web from '../../ui/features/examples/web.yaml?raw';
 import { TestHost } from '../test-host.ts';
 
 const apply = { act: 'apply', text: web } as const;

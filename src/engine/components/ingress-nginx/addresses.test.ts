@@ -4,7 +4,7 @@ import type { Ingress } from '../../../model/api/generated/types.ts';
 import { createCluster } from '../../index.ts';
 
 /** Like the project's own install file, its role allows `update` on the status and no `patch`. */
-const INSTALL = readFileSync(new URL('../../../ui/features/examples/ingress.yaml', import.meta.url), 'utf8');
+const INSTALL = readFileSync(new URL('../../../examples/ingress.yaml', import.meta.url), 'utf8');
 const FLAG = '--publish-status-address=localhost';
 const booted = createCluster({ workers: 1 });
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import ingress from '../../../examples/ingress.yaml?raw';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
-import ingress from '../../../ui/features/examples/ingress.yaml?raw';
 import { continueFrom, createCluster, perform, restore, type SimulatedCluster, type UsersSpec } from '../../index.ts';
 
 const WEB = `

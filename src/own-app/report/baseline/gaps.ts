@@ -4,11 +4,11 @@ import { callId } from '../../../model/apps/calls.ts';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { neverStarted, type Survey } from '../../../model/drill/survey.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import { wasOpenUnasked } from '../../../released/drills/reports.ts';
 import type { Namer } from '../names.ts';
 import type { Setup } from '../outline.ts';
 import { type Question, questionsOf } from '../questions.ts';
 import { code, listOf, quoted, when } from '../words.ts';
+import { wasOpenUnasked } from './released.ts';
 import { type SavedReport, usedEntrancesOf, without, workloadsOf } from './saved-report.ts';
 
 /** The conditions in which a drill differs from its baseline so much that their costs say nothing about the app. */

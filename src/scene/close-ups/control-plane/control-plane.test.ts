@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
+import { answered } from '../../../headless/scene.ts';
 import type { Lease } from '../../../model/api/generated/types.ts';
-import { answered } from '../../../server/headless/scene.ts';
+import { type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import type { Focus } from '../../kit/focus.ts';
-import { type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import type { ControlPlaneComponent } from './context.ts';
 import { controlPlaneView } from './index.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { storageKeyOf } from '../../../engine/api/kinds/index.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
-import { manifestsOf, watch } from '../../testing/clusters.ts';
+import { manifestsOf, watch } from '../../../testing/scenes/clusters.ts';
 import { etcdKeyOf } from './etcd-keys.ts';
 
 it('names the keys that etcd really has', () => {

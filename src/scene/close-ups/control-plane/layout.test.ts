@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
-import { answered } from '../../../server/headless/scene.ts';
-import { anyCluster, anyFocus, anySize, clusterOf } from '../../testing/clusters.ts';
-import { flawsOf } from '../../testing/flaws.ts';
+import { answered } from '../../../headless/scene.ts';
+import { anyCluster, anyFocus, anySize, clusterOf } from '../../../testing/scenes/clusters.ts';
+import { flawsOf } from '../../../testing/scenes/flaws.ts';
 import type { ControlPlaneComponent } from './context.ts';
 import { controlPlaneView } from './index.ts';
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
+import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
+import { DESK, Reader } from '../../../testing/pictures/reader.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Size } from '../../kit/geometry.ts';
 import { scale } from '../../kit/sheet/acts.ts';
 import { SLOW_MS } from '../../kit/sheet/load-chart.ts';
-import { pictureFlaws } from './testing/flaws.ts';
-import { DESK, Reader } from './testing/reader.ts';
 
 const guided = { touch: [], hasNote: false, isSilent: false, isBesideTask: true };
 const HALF_A_PHONE: Size = { width: 390, height: 400 };

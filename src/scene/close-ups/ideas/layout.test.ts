@@ -7,11 +7,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
+import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
+import { picturesByLanguage, TESTED_IDEAS } from '../../../testing/pictures/languages.ts';
+import { DESK, Reader } from '../../../testing/pictures/reader.ts';
+import { anyCluster, anyFocus, anySize, clusterOf, manifestsOf } from '../../../testing/scenes/clusters.ts';
 import { apply } from '../../kit/sheet/examples.ts';
-import { anyCluster, anyFocus, anySize, clusterOf, manifestsOf } from '../../testing/clusters.ts';
-import { pictureFlaws } from './testing/flaws.ts';
-import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
-import { DESK, Reader } from './testing/reader.ts';
 
 const pictures = await Promise.all(TESTED_IDEAS.map(async (idea) => [idea, (await Reader.of(idea)).picture] as const));
 const languages = await picturesByLanguage();

@@ -7,12 +7,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { paletteOf } from '../../../client/export/palette.ts';
 import { bySuite } from '../../../engine/testing/effort.ts';
+import { pictureFlaws, wordCount } from '../../../testing/pictures/flaws.ts';
+import { picturesByLanguage, TESTED_IDEAS } from '../../../testing/pictures/languages.ts';
+import { DESK, PHONE, Reader, statesOf } from '../../../testing/pictures/reader.ts';
 import { withCaption } from '../../kit/caption.ts';
 import type { Size } from '../../kit/geometry.ts';
 import { sceneToSvg } from '../../kit/svg.ts';
-import { pictureFlaws, wordCount } from './testing/flaws.ts';
-import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
-import { DESK, PHONE, Reader, statesOf } from './testing/reader.ts';
 
 const MOST_WORDS = 60;
 const MOST_WORDS_ON_MAP = 160;

@@ -1,11 +1,11 @@
 /** The tables about a whole namespace, with as many workloads as a real app has. */
 import { describe, expect, it } from 'vitest';
+import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
+import { Reader } from '../../../testing/pictures/reader.ts';
+import { manifestsOf } from '../../../testing/scenes/clusters.ts';
 import type { Scene } from '../../kit/scene.ts';
 import { apply } from '../../kit/sheet/examples.ts';
-import { manifestsOf } from '../../testing/clusters.ts';
 import { binding, role } from './access/attempt.ts';
-import { pictureFlaws } from './testing/flaws.ts';
-import { Reader } from './testing/reader.ts';
 
 const NAMES = Array.from({ length: 20 }, (_, i) => `storefront-membership-${i}`);
 const STAGE = { width: 1336, height: 830 };

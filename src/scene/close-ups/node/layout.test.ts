@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
+import { answered } from '../../../headless/scene.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import { answered } from '../../../server/headless/scene.ts';
+import { anyCluster, anyFocus, anySize, clusterOf, type Watched } from '../../../testing/scenes/clusters.ts';
+import { flawsOf } from '../../../testing/scenes/flaws.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Size } from '../../kit/geometry.ts';
 import type { Scene, View } from '../../kit/scene.ts';
-import { anyCluster, anyFocus, anySize, clusterOf, type Watched } from '../../testing/clusters.ts';
-import { flawsOf } from '../../testing/flaws.ts';
 import { nodeView, podView } from './index.ts';
 import { TROUBLED, WEB } from './test-pods.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
+import { answered } from '../../../headless/scene.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { answered } from '../../../server/headless/scene.ts';
+import { manifestsOf, type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Action, Scene, View } from '../../kit/scene.ts';
-import { manifestsOf, type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { nodeView, podView } from './index.ts';
 import { TROUBLED, WEB } from './test-pods.ts';
 

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import { search } from '../../../model/objects/search.ts';
+import { manifestsOf, type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Mark, Scene } from '../../kit/scene.ts';
-import { manifestsOf, type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 function draw({ state }: Watched, focus: Focus = {}): Scene {

@@ -1,10 +1,10 @@
 /** What the Apps view draws beyond the cluster's objects: a preview, and calls that requests are assumed to make. */
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
+import { callingApps, objectsAlone } from '../../../testing/scenes/calling-apps.ts';
+import { watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import { BAD } from '../../kit/colours.ts';
-import { callingApps, objectsAlone } from '../../testing/calling-apps.ts';
-import { watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 const SIZES = [

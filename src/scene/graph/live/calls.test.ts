@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { callingApps, objectsAlone } from '../../../testing/scenes/calling-apps.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import type { Scene } from '../../kit/scene.ts';
-import { callingApps, objectsAlone } from '../../testing/calling-apps.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 const STAGE = { width: 1440, height: 728 };

@@ -1,10 +1,10 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../../engine/index.ts';
+import canary from '../../../examples/gateway.yaml?raw';
 import { gatewayApi } from '../../../model/install-files/gateway-api.ts';
-import canary from '../../../ui/features/examples/gateway.yaml?raw';
+import { type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import type { Scene } from '../../kit/scene.ts';
-import { type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 let running: SimulatedCluster;

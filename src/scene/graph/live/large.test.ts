@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { callingApps, objectsAlone, serverWithWorkers } from '../../../testing/scenes/calling-apps.ts';
+import { manifestsOf, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Scene } from '../../kit/scene.ts';
-import { callingApps, objectsAlone, serverWithWorkers } from '../../testing/calling-apps.ts';
-import { manifestsOf, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
 import { appsView } from './index.ts';
 
 const STAGE = { width: 1440, height: 728 };

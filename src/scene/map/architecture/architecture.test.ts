@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
+import { answered } from '../../../headless/scene.ts';
 import { ARCHITECTURE_PARTS, CHOSEN_PART } from '../../../model/architecture.ts';
 import type { Fault } from '../../../model/cluster.ts';
-import { answered } from '../../../server/headless/scene.ts';
+import { type AppSpec, manifestsOf, type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { flawsOf, textOf } from '../../../testing/scenes/flaws.ts';
+import { inEachLanguage } from '../../../testing/scenes/languages.ts';
 import { BAD, BRAND, WARN } from '../../kit/colours.ts';
 import type { Focus } from '../../kit/focus.ts';
 import { bottom, overlaps, right, type Size } from '../../kit/geometry.ts';
 import type { Box, Scene, TextMark } from '../../kit/scene.ts';
-import { type AppSpec, manifestsOf, type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
-import { inEachLanguage } from '../../testing/languages.ts';
 import { architectureView } from './index.ts';
 import { PROGRAMS } from './text.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
+import { watchCluster } from '../../../headless/scene.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
-import { watchCluster } from '../../../server/headless/scene.ts';
 import { causeOf } from './failures.ts';
 
 it('blames the rules for an address that is no endpoint any more, and the pod for one that still is', () => {

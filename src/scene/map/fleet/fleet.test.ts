@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
-import { sceneOf } from '../../../server/headless/scene.ts';
-import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
+import { sceneOf } from '../../../headless/scene.ts';
+import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
+import { anyFocus, anySize, manifestsOf, type Watched, watch } from '../../../testing/scenes/clusters.ts';
+import { textOf, wireFlawsOf } from '../../../testing/scenes/flaws.ts';
 import { overlaps, rect } from '../../kit/geometry.ts';
 import type { Scene, Tiles } from '../../kit/scene.ts';
 import { sceneToSvg } from '../../kit/svg.ts';
-import { anyFocus, anySize, manifestsOf, type Watched, watch } from '../../testing/clusters.ts';
-import { textOf, wireFlawsOf } from '../../testing/flaws.ts';
 import { fleetView } from './index.ts';
 
 const SIZE = { width: 1440, height: 728 };

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { mainMessages } from '../../../model/protocol/main-messages.ts';
-import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
-import { DESK, PHONE, Reader } from '../../close-ups/ideas/testing/reader.ts';
+import { chainOn } from '../../../testing/map/claims.ts';
+import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
+import { DESK, PHONE, Reader } from '../../../testing/pictures/reader.ts';
+import { textOf } from '../../../testing/scenes/flaws.ts';
 import { linksOf } from '../../kit/chain.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Scene } from '../../kit/scene.ts';
 import { scale } from '../../kit/sheet/acts.ts';
-import { textOf } from '../../testing/flaws.ts';
-import { chainOn } from '../test-claims.ts';
 import { ONE_POD } from './examples.ts';
 import { picture } from './picture.ts';
 

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { ComponentView, MachineView } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import type { Speed } from '../../../model/protocol/playback.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';

@@ -1,9 +1,9 @@
 import type { Selection } from '../../../model/state/selection.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { SITE_ADDRESSES } from '../../../words/site-pages.ts';
 import { chooseFiles } from '../../kit/files.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
-import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { toggleClock } from '../../session/clock.ts';
 import { guideOf, hasLesson } from '../../session/guide.ts';

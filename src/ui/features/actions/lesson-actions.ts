@@ -1,5 +1,5 @@
+import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { SITE_ADDRESSES } from '../../../words/site-pages.ts';
-import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { lessonSupport } from '../../session/guide.ts';
 import type { Action } from './action.ts';
 import { LABELS } from './labels.ts';

@@ -1,11 +1,11 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
+import app from '../../../examples/load-balancer.yaml?raw';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { sh } from '../../../model/text/shell-word.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn } from '../../session/users.ts';
-import app from '../examples/load-balancer.yaml?raw';
 
 const hasAddress = (mirror: Mirror, key: string): boolean =>
   /^\d/.test(mirror.object<Service>(key)?.spec?.clusterIP ?? '');

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
@@ -7,6 +6,7 @@ import type { ClusterOptions } from '../../../model/cluster.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { createTestSession } from '../../testing/session.ts';
 import type { Change } from '../selection/choice.ts';

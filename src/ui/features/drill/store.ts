@@ -2,7 +2,6 @@
 
 import { createStore } from 'zustand';
 import { openLine } from '../../../client/client.ts';
-import { Replay } from '../../../client/export/replay.ts';
 import { workloadsIn } from '../../../model/apps/app-map.ts';
 import { IN_CLOUD } from '../../../model/drill/protocol.ts';
 import { type DrillRow, runOfRow } from '../../../model/drill/rows.ts';
@@ -13,6 +12,7 @@ import type { Run } from '../../../model/runs/run.ts';
 import type { ClusterOptions } from '../../../model/state/options.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
 import { staleAnswers, stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
+import { Replay } from '../../../replay/replay.ts';
 import { closeLesson } from '../../session/guide.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';

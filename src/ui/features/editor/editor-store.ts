@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import { lessonSupport } from '../../session/guide.ts';

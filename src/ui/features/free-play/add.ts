@@ -1,11 +1,11 @@
 /** What the items of the Add menu that need no form do, and the first suggestion in an empty cluster. */
 
+import webApp from '../../../examples/web.yaml?raw';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
 import type { Session } from '../../session/session.ts';
 import { PER_SECOND } from '../../session/users.ts';
-import webApp from '../examples/web.yaml?raw';
 import { connect, USERS } from '../selection/connect.ts';
 import { carryOut } from '../selection/last-act.ts';
 import { ownWorkloads } from '../selection/workloads.ts';

@@ -1,10 +1,10 @@
 /** One click is one act, however soon the next one follows, and the command that it shows is the recorded one. */
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import type { OutcomePoll } from '../../../engine/inputs/acts/act-target.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import type { Act, Outcome } from '../../../model/protocol/act.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { addThing } from '../../testing/adding.ts';
 import { createTestSession } from '../../testing/session.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
@@ -7,6 +6,7 @@ import { podState } from '../../../model/pods/pod-status.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import { calmOf, troubleOf } from '../../../scene/health/at-rest.ts';
 import { scale } from '../../../scene/kit/sheet/acts.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';

@@ -1,12 +1,12 @@
 import { type ReactNode, useId, useState } from 'react';
 import { type ImportChoice, type ImportPlan, isOfDump, RELEASE_NAME } from '../../../model/import/protocol.ts';
 import { baseNameOf, folderOf } from '../../../own-app/shared/repository-files.ts';
+import { TEXT } from '../../../own-app/wording/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';
 import styles from './Import.module.css';
 import { Sources } from './Sources.tsx';
-import { TEXT } from './text.ts';
 import { withSources } from './with-sources.ts';
 
 export interface ChoiceProps {

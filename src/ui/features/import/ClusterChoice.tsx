@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import type { ImportPlan } from '../../../model/import/protocol.ts';
+import { COPY_TEXT } from '../../../own-app/wording/copy-text.ts';
+import { shortageOf, TEXT } from '../../../own-app/wording/text.ts';
 import { Icon } from '../../kit/icons.tsx';
-import { COPY_TEXT } from './copy-text.ts';
 import { destinationOf, type Situation, type Wishes } from './destination.ts';
 import styles from './Import.module.css';
-import { shortageOf, TEXT } from './text.ts';
 
 interface ClusterChoiceProps {
   readonly plan: ImportPlan;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { type CopyNote, type CopyPlan, isGapInCopy, topicOf } from '../../../model/dump/copy.ts';
+import { COPY_TEXT, noteOf, summaryOf } from '../../../own-app/wording/copy-text.ts';
 import { Icon } from '../../kit/icons.tsx';
-import { COPY_TEXT, noteOf, summaryOf } from './copy-text.ts';
 import styles from './Import.module.css';
 
 /** What the copy of a real cluster will have, and what its dump lacks. */

@@ -7,6 +7,8 @@ import {
   RELEASE_NAME,
   type Repository,
 } from '../../../model/import/protocol.ts';
+import { COPY_TEXT } from '../../../own-app/wording/copy-text.ts';
+import { someOf, TEXT } from '../../../own-app/wording/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
@@ -14,13 +16,11 @@ import { useSession } from '../../session/context.ts';
 import { Choices } from './Choices.tsx';
 import { EmptyChoice, SizeChoice } from './ClusterChoice.tsx';
 import { carryOut, copyToTerminal, type Imported, openInEditor } from './carry-out.ts';
-import { COPY_TEXT } from './copy-text.ts';
 import { expectedCluster, isLoose, type Situation, type Wishes } from './destination.ts';
 import styles from './Import.module.css';
 import { closeImport, importStore } from './open.ts';
 import { Outcome, Plan } from './Plan.tsx';
 import { presentCluster } from './present-cluster.ts';
-import { someOf, TEXT } from './text.ts';
 import { usePlan } from './use-plan.ts';
 
 /** Offers the ways to deploy a repository, and what its app expects from the cluster. */

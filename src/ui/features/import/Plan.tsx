@@ -1,12 +1,7 @@
 import type { PropsWithChildren, ReactNode } from 'react';
 import type { ImportPlan, ImportResult, Omission } from '../../../model/import/protocol.ts';
 import { countOf } from '../../../model/objects/workload-count.ts';
-import { Copyable } from '../../kit/Copyable.tsx';
-import { Icon } from '../../kit/icons.tsx';
-import type { ChoiceProps } from './Choices.tsx';
-import { CopySummary, Sentences } from './CopySummary.tsx';
-import { COPY_TEXT, differenceOf } from './copy-text.ts';
-import styles from './Import.module.css';
+import { COPY_TEXT, differenceOf } from '../../../own-app/wording/copy-text.ts';
 import {
   assumedOf,
   assumptionOf,
@@ -19,7 +14,12 @@ import {
   TEXT,
   unreadyOf,
   whyNothing,
-} from './text.ts';
+} from '../../../own-app/wording/text.ts';
+import { Copyable } from '../../kit/Copyable.tsx';
+import { Icon } from '../../kit/icons.tsx';
+import type { ChoiceProps } from './Choices.tsx';
+import { CopySummary, Sentences } from './CopySummary.tsx';
+import styles from './Import.module.css';
 
 /** These do not make the app any different from what its author means. */
 const HARMLESS: readonly Omission['why'][] = ['other', 'test-hook', 'dump', 'secret-values', 'unknown-kinds'];

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import type { Source } from '../../../model/import/protocol.ts';
+import { TEXT } from '../../../own-app/wording/text.ts';
 import { Field } from '../../kit/Field.tsx';
 import styles from './Import.module.css';
-import { TEXT } from './text.ts';
 
 interface SourcesProps {
   readonly sources: readonly Source[];

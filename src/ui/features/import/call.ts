@@ -1,6 +1,6 @@
 import type { ImportCalls } from '../../../model/import/protocol.ts';
+import { TEXT } from '../../../own-app/wording/text.ts';
 import type { Session } from '../../session/session.ts';
-import { TEXT } from './text.ts';
 
 /** Rejects with an error whose message can be shown. */
 export async function callImport<Name extends keyof ImportCalls>(

@@ -6,6 +6,7 @@ import { decodeFile } from '../../../model/text/decode-text.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { listsSecrets } from '../../../own-app/shared/dump-files.ts';
 import { MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
+import { TEXT } from '../../../own-app/wording/text.ts';
 import { attempt } from '../../session/cluster.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
@@ -18,7 +19,6 @@ import { destinationOf, isLoose, type Situation } from './destination.ts';
 import { rememberImport } from './last-import.ts';
 import { closeImport } from './open.ts';
 import { replaceCluster } from './present-cluster.ts';
-import { TEXT } from './text.ts';
 
 export interface Imported {
   readonly plan: ImportPlan;

@@ -5,10 +5,10 @@ import type { Answer } from '../../../model/import/answers.ts';
 import type { ImportPlan, ImportResult } from '../../../model/import/protocol.ts';
 import { answeredSettings } from '../../../own-app/shared/answered-settings.ts';
 import { type Assumed, assumedBy } from '../../../own-app/shared/unconfirmed.ts';
+import { type Gaps, gapsOf } from '../../../own-app/wording/gaps.ts';
+import { reasonOf } from '../../../own-app/wording/text.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { type Gaps, gapsOf } from './gaps.ts';
-import { reasonOf } from './text.ts';
 
 /** A repository that has filled an empty cluster, and that cluster's options before any enlargement. */
 interface Alone {

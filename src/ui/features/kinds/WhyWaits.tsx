@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import { hasCondition } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
@@ -7,6 +6,7 @@ import { becauseOf } from '../../../model/machines/node-refusals.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { explanationOf } from '../../../scene/health/finding-text.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';

@@ -1,6 +1,6 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
 import { podSurroundingsIn, whyUnbound } from '../../../model/pods/why-pod-waits.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';

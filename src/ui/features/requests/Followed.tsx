@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { decidingStop, endpointsOf } from '../../../model/traffic/requests.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';

@@ -1,7 +1,7 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { causeOf } from '../../../scene/health/finding-text.ts';
 import { TEXT } from './text.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { withRequests } from '../../../client/mirror/request-spans.ts';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
 import { destinationsOf } from '../../../model/traffic/requests.ts';
 import { percentNow } from '../../../model/traffic/tallies.ts';
+import { withRequests } from '../../../replay/mirror/request-spans.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../../engine/index.ts';
+import { watchCluster } from '../../../headless/scene.ts';
 import { ownManifestsOf } from '../../../model/dump/own-manifests.ts';
-import { watchCluster } from '../../../server/headless/scene.ts';
 import { saveFile } from '../../kit/files.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { downloadYaml, yamlOf } from './download-yaml.ts';

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../../engine/index.ts';
 import { FIELD_MANIFESTS } from '../../../engine/testing/field-manifests.ts';
+import { watchCluster } from '../../../headless/scene.ts';
 import { fieldsAt } from '../../../model/api/unvalidated.ts';
 import { ownManifestsOf } from '../../../model/dump/own-manifests.ts';
-import { anyTiers, appManifest } from '../../../scene/testing/random-apps.ts';
-import { watchCluster } from '../../../server/headless/scene.ts';
+import { anyTiers, appManifest } from '../../../testing/scenes/random-apps.ts';
 import { yamlOf } from './download-yaml.ts';
 import { expiringJobsIn } from './expiring-jobs.ts';
 

@@ -1,7 +1,7 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { CloudView, Fault } from '../../../model/cluster.ts';
 import type { Selection } from '../../../model/state/selection.ts';
 import { viewOf } from '../../../model/views/components.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import type { CloudFaultName } from '../../../words/cloud-facts.ts';
 import { faultWords } from '../../../words/first-words.ts';
 import { CLOUD } from '../../session/cloud.ts';

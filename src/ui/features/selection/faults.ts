@@ -1,5 +1,5 @@
 /** What one click breaks, or switches on again. */
-import type { Mirror } from '../../../client/mirror/mirror.ts';
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault, Fault, MachineView } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
@@ -7,6 +7,7 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import { wiresOf } from '../../../model/state/links.ts';
 import { powerCutsOf } from '../../../model/state/power-cuts.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { startDrawing } from '../../session/partition-drawing.ts';
 import { isRunning, sideNamed } from '../../session/sides.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { commandLineOf } from '../../../model/protocol/command-line.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import { editOf, labelsIn, parseLabel } from './label-edits.ts';
 import { type Match, podsFor, selectorsFor } from './label-matches.ts';
 

@@ -1,7 +1,7 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 
 /** The most processor time that a pod could ask for and get, as `3` or `500m`; undefined when that is not what it lacks. */
 export function largestFit(pod: Pod, mirror: Mirror): string | undefined {

@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
+import web from '../../../examples/web.yaml?raw';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
-import web from '../examples/web.yaml?raw';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import { offersFor } from './offers.ts';
 
 let booted: Snapshot | undefined;

@@ -1,4 +1,3 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type {
   ControllerRevision,
   CronJob,
@@ -19,6 +18,7 @@ import type { Act } from '../../../model/protocol/act.ts';
 import { patchLine, targetOf } from '../../../model/protocol/command-line.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { sh } from '../../../model/text/shell-word.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { apiTime } from '../../../scene/kit/api-time.ts';
 import { LABELS } from '../actions/labels.ts';
 import type { Offer } from './choice.ts';

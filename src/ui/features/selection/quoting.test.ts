@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { deleting, patching } from '../../../engine/observe/diagnosis/repairs.ts';
 import { output } from '../../../engine/os/shell/test-box.ts';
@@ -11,6 +10,7 @@ import { commandOf as commandOfChange } from '../../../model/drill/changes.ts';
 import { annotateCommand } from '../../../model/protocol/annotating.ts';
 import { commandLineOf, commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { sh, withInput } from '../../../model/text/shell-word.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import { commandOf } from '../../../scene/kit/sheet/acts.ts';
 import { exec } from '../../../scene/kit/sheet/opened-pod.ts';
 import { offersFor } from './offers.ts';

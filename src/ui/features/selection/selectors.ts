@@ -1,11 +1,11 @@
 /** Mistypes a Service's selector, and repairs one that matches nothing. */
 
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { isSelectedBy } from '../../../model/objects/relations.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { setSelector } from '../../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import type { Offer } from './choice.ts';

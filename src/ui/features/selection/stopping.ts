@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { replicasOf } from '../../../scene/kit/status.ts';
 import { TEXT } from '../../kit/free-play-text.ts';

@@ -1,9 +1,9 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { MachineView } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { selectedNode } from '../../session/view.ts';
 import { LONG_RUNNING, type Workload } from './workloads.ts';

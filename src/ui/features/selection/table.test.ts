@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import { readyOf } from '../../../model/api/conditions.ts';
 import type { Deployment, Node } from '../../../model/api/generated/types.ts';
 import type { ClusterOptions } from '../../../model/state/options.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import { Mirror } from '../../../replay/mirror/mirror.ts';
 import { appsView } from '../../../scene/graph/live/index.ts';
 import { mapAt } from '../../../scene/map/index.ts';
 import { createTestSession } from '../../testing/session.ts';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { colour } from '../../kit/colours.ts';
 
 /** The requests of the run along a line at that height: thin while all were answered, thick and red where some failed. */

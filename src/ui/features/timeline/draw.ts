@@ -1,5 +1,5 @@
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Mark } from '../../../model/cluster.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import { drawRequests } from './draw-requests.ts';

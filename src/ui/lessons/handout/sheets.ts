@@ -1,12 +1,12 @@
 /** Plays a lesson without showing it, and keeps two pictures of each stop: before it begins, and when it is reached. */
 
 import { openLine } from '../../../client/client.ts';
-import { Replay } from '../../../client/export/replay.ts';
 import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import { lessonSteps } from '../../../lessons/walk/lesson-steps.ts';
 import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
 import type { Files } from '../../../model/steps/steps.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { Replay } from '../../../replay/replay.ts';
 import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 

@@ -13,8 +13,8 @@ import {
   withGrade,
 } from '../../../lessons/homework/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../../lessons/homework/hand-in.ts';
+import { versionOfHandIns } from '../../../lessons/homework/released-homework.ts';
 import { SetbackError } from '../../../model/steps/setback.ts';
-import { versionOfHandIns } from '../../../released/lessons/released-homework.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { isLessonText } from '../../kit/lesson-signs.ts';
 import { readTextFile } from '../../kit/read-file.ts';

@@ -1,6 +1,6 @@
 import type { HandIn } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { underRules } from '../../../released/lessons/hand-ins.ts';
+import { underRules } from '../../../lessons/released/hand-ins.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { openBackgroundEngine } from '../player/background.ts';

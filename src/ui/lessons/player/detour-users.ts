@@ -1,12 +1,12 @@
 /** A detour shows what an act means for users, so theirs follow the calls, and it brings some if the slide has none. */
 
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { usersPortOf } from '../../../model/apps/users-port.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { ANY_NODE, type UsersSpec } from '../../../model/views/users.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { call } from '../../session/calls.ts';
 import { sendWithCalls, usersWithoutCalls } from '../../session/follow-calls.ts';
 import type { Session } from '../../session/session.ts';

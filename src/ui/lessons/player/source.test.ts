@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { releasedIds, releasedTextsOf } from '../../../../scripts/texts/released-lessons.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
-import { playAlike } from '../../../released/lessons/released-texts.ts';
+import { playAlike } from '../../../lessons/released/released-texts.ts';
 import { lessonAsSaved, lessonNamed, lessonOrLastText } from './source.ts';
 import { type LessonPlace, NO_LESSON, placeOf } from './store.ts';
 

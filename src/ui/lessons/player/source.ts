@@ -8,7 +8,7 @@ import {
   playAlike,
   type ReleasedText,
   textOfPlace,
-} from '../../../released/lessons/released-texts.ts';
+} from '../../../lessons/released/released-texts.ts';
 import { fromPayload } from '../../../runs/file/payload.ts';
 import { TEXT as MISTAKES } from '../../../runs/schema/text.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
@@ -33,7 +33,7 @@ export async function lessonNamed(id: string): Promise<Lesson | undefined> {
 
 /** The texts with which one of Orrery's own lessons was released, oldest first. */
 export const releasedTextsOf = async (id: string): Promise<readonly ReleasedText[]> =>
-  (await import('../../../released/lessons/load-released.ts')).loadReleasedTexts(id);
+  (await import('../../../lessons/released/load-released.ts')).loadReleasedTexts(id);
 
 /** A released text in the page's language. */
 export const versionOfText = (text: ReleasedText): LessonVersion => ({

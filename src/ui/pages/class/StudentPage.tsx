@@ -1,9 +1,9 @@
 import { lazy } from 'react';
 import { useStore } from 'zustand';
+import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Logo } from '../../kit/Logo.tsx';
-import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { Poll } from '../../lessons/teach/Poll.tsx';
 import type { Asked, TeachersScreen } from '../../lessons/teach/scene.ts';

@@ -1,8 +1,9 @@
 /** `figures/figure.js`: shows the first frame of a figure, and loads its player when the reader wants more. */
-import { upgradedControls } from '../../../released/figures/controls.ts';
+
 import { type FigureCommand, type FigurePlayer, type FigureScope, loadScript } from './api.ts';
 import styles from './figure.css?inline';
 import { dropSpareFragments } from './markers.ts';
+import { upgradedControls } from './released.ts';
 import { TEXT } from './text.ts';
 import { FigureView } from './view.ts';
 

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
+import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { BackupButtons, DeletionNotice } from '../../kit/backup/BackupControls.tsx';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { chooseFile } from '../../kit/files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
-import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Bar } from './Bar.tsx';
 import { addressOf, type Catalogue, type Listing, OPERATOR_LESSONS, onShelf } from './catalogue.ts';
 import { Done } from './Done.tsx';

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { type LessonVersion, revisionOf, textOfProgress } from '../../../released/lessons/released-texts.ts';
+import { type LessonVersion, revisionOf, textOfProgress } from '../../../lessons/released/released-texts.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
 import { openLesson } from '../../lessons/player/runner.ts';

@@ -1,7 +1,7 @@
 /** Off the script, the narrator counts what works, and adds what free play says of the same app. */
 
-import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Diagnosis } from '../../../model/protocol/diagnosis.ts';
+import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { troubleOf } from '../../../scene/health/at-rest.ts';
 import type { Narration } from './narration.ts';
 import { outageOf } from './outage.ts';

@@ -4,7 +4,6 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { Queue } from '../../../client/queue.ts';
-import { Stepper } from '../../../client/stepper.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import {
   pullingPlug,
@@ -13,6 +12,7 @@ import {
   VISIT_CLUSTER,
   VISIT_SETUP,
 } from '../../../model/runs/first-visit.ts';
+import { Stepper } from '../../../replay/stepper.ts';
 import { switchPower } from '../../../scene/kit/sheet/acts.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { pictureFlaws } from '../../../../testing/pictures/flaws.ts';
+import { DESK, PHONE, Reader } from '../../../../testing/pictures/reader.ts';
 import { typed } from '../../../kit/sheet/acts.ts';
-import { pictureFlaws } from '../testing/flaws.ts';
-import { DESK, PHONE, Reader } from '../testing/reader.ts';
 import { picture } from './picture.ts';
 
 const examples = new Map();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Repair } from '../../../../model/protocol/diagnosis.ts';
-import { Reader } from '../testing/reader.ts';
+import { Reader } from '../../../../testing/pictures/reader.ts';
 
 it('a pod that cannot start offers the repair that has worked in a copy, and never its replacement', async () => {
   const reader = await Reader.of('pod');

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import type { Mirror } from '../../../../client/mirror/mirror.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -10,6 +9,7 @@ import type {
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { claimKeyIn } from '../../../../model/pods/why-pod-waits.ts';
+import type { Mirror } from '../../../../replay/mirror/mirror.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import { placeOf } from '../../../session/volumes.ts';

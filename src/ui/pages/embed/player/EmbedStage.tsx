@@ -3,13 +3,13 @@ import type { Action } from '../../../../scene/kit/scene.ts';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
+import { guidanceAt, isExercise } from '../../../lessons/guide/in-frame.ts';
 import { viewOf } from '../../../lessons/player/stop-view.ts';
 import { stopOf } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 import { Diagram } from '../../../stage/Diagram.tsx';
-import { guidanceAt, isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import type { Director } from './director.ts';
 

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { drawsMap } from '../../../../model/view-addresses.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { isExercise } from '../../../lessons/guide/in-frame.ts';
 import { stopOf } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useDrawnView } from '../../../session/selectors.ts';
-import { isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import { FRAME_WORDS } from '../poster/words.ts';
 import { TEXT } from '../text.ts';

@@ -1,5 +1,5 @@
 import '../../../../words/index.ts';
-import { allowParts } from '../../../../worker/part-scripts.ts';
+import { allowParts } from '../../../../loading/part-scripts.ts';
 import type { LabFrame } from '../../lab/api.ts';
 import type { PlayerScope } from '../player-api.ts';
 import fonts from './fonts.css?url';

@@ -1,9 +1,9 @@
+import { guidanceAt, isExercise } from '../../../lessons/guide/in-frame.ts';
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { sceneNow } from '../../../session/scene-now.ts';
 import type { Session } from '../../../session/session.ts';
 import { select } from '../../../session/view.ts';
 import { when } from '../../../session/when.ts';
-import { guidanceAt, isExercise } from '../guidance.ts';
 import { STILL_SIZES } from '../picture.ts';
 import type { Director } from './director.ts';
 import { isStory, showingStore } from './show.ts';

@@ -3,7 +3,7 @@ import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import { releasedTextsOf } from '../../../../../scripts/texts/released-lessons.ts';
 import { COURSE } from '../../../../lessons/course/course.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { indexOfStop } from '../../../../released/lessons/stop-names.ts';
+import { indexOfStop } from '../../../../lessons/released/stop-names.ts';
 import { withStops } from './lesson-show.ts';
 
 const ours = (id: string) => ({ id, source: lessonAt(`src/lessons/course/basics/${id}.yaml`) });

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { indexOfStop } from '../../../../released/lessons/stop-names.ts';
+import { indexOfStop } from '../../../../lessons/released/stop-names.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import * as runner from '../../../lessons/player/runner.ts';
 import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../lessons/player/source.ts';

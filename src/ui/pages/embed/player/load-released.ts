@@ -1,8 +1,8 @@
 /**
- * The build puts this in the place of src/released/lessons/load-released.ts. The player is one script, which would otherwise
+ * The build puts this in the place of src/lessons/released/load-released.ts. The player is one script, which would otherwise
  * contain every text, and in a sandboxed frame it can load only other scripts.
  */
-import type { ReleasedText } from '../../../../released/lessons/released-texts.ts';
+import type { ReleasedText } from '../../../../lessons/released/released-texts.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 
 /** The names of the lessons that have a script, from scripts/texts/released-lessons.ts. */

@@ -1,7 +1,7 @@
-import type { Mirror } from '../../../../client/mirror/mirror.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { componentOf } from '../../../../model/machines/address.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
+import type { Mirror } from '../../../../replay/mirror/mirror.ts';
 import { MOST_NODES, MOST_PODS, type Still } from '../picture.ts';
 
 /** The still picture of what a cluster shows now, with its words; `addresses` take part in it. */

@@ -1,6 +1,6 @@
 /** Plays a figure's film: one that the build or the worker has recorded, or that of a live run while it grows. */
 
-import { ask, FigureMistakes, type Job, renewWorker } from '../../../../figures/client.ts';
+import { ask, FigureMistakes, type Job, renewWorker } from '../../../../client/figure-client.ts';
 import {
   type FigureControls,
   hasLoneButton,

@@ -1,12 +1,12 @@
 /** The menus of the upper bar. */
 import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
 import { actionItems, runAction } from '../../../features/actions/actions.ts';
 import { chooseLanguage } from '../../../kit/language.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
-import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { PHONE } from '../../../kit/use-media.ts';
 import { leaveForFreePlay } from '../../../session/follow-calls.ts';
 import { hasLesson } from '../../../session/guide.ts';

@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import english from '../../../../languages/en/app/report.json';
+import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import { linkOfRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { copyText } from '../../../kit/files.ts';
-import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { useSession } from '../../../session/context.ts';
 import { TEXT as PAGE } from '../parts/text.ts';
 import styles from './report.module.css';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { type KubernetesVersion, RELEASES, VERSIONS } from '../../../../model/versions/releases.ts';
+import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Choice } from '../../../kit/Field.tsx';
-import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { TEXT } from './new-cluster-text.ts';
 
 interface Props {

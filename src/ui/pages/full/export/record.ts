@@ -2,10 +2,10 @@
 
 import { openLine } from '../../../../client/client.ts';
 import { FRAME_MS, type MovieOptions, movieOf } from '../../../../client/export/movie.ts';
-import { Replay } from '../../../../client/export/replay.ts';
-import { beginningsOf, type Step, storySteps } from '../../../../client/export/steps.ts';
 import { storyFrames } from '../../../../client/export/story-frames.ts';
 import { lessonSteps } from '../../../../lessons/walk/lesson-steps.ts';
+import { Replay } from '../../../../replay/replay.ts';
+import { beginningsOf, type Step, storySteps } from '../../../../replay/steps.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';

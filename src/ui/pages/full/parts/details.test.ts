@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../../engine/index.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';
-import { manifestsOf, watch } from '../../../../scene/testing/clusters.ts';
+import { manifestsOf, watch } from '../../../../testing/scenes/clusters.ts';
 import { questionsAbout } from '../../../features/pictures/questions-about.ts';
 import { mainActions } from '../../../features/selection/main-actions.ts';
 import { choicesFor } from '../../../features/selection/table.ts';

@@ -5,6 +5,7 @@ import architecture from '../../../../languages/en/architecture.json' with { typ
 import english from '../../../../languages/en/architecture-export.json' with { type: 'json' };
 import type { Point } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
+import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import styles from '../../../features/export/export.module.css';
 import { shownTheme, svgBlob, useSvgUrl } from '../../../features/export/preview.ts';
@@ -17,7 +18,6 @@ import { Copyable } from '../../../kit/Copyable.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { isLocalAddress } from '../../../kit/local-address.ts';
-import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { figureLine } from '../../embed/copy/recipes.ts';
 
 const TEXT = catalogue('architecture-export', english);

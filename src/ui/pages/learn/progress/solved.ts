@@ -1,7 +1,7 @@
 /** Which steps of a lesson the reader has done. A lesson is done once none of its tasks is left. */
 
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { revisionOf } from '../../../../released/lessons/released-texts.ts';
+import { revisionOf } from '../../../../lessons/released/released-texts.ts';
 import { isAtEnd, type LessonState } from '../../../lessons/player/store.ts';
 import { areAllDone } from '../../../lessons/player/task-steps.ts';
 import { note, progress, progressIdOf, schedule } from './progress.ts';

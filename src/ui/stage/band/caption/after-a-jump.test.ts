@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../../client/mirror/mirror.ts';
 import type { Diagnosis } from '../../../../model/protocol/diagnosis.ts';
+import { Mirror } from '../../../../replay/mirror/mirror.ts';
 import { Player } from '../../../../runs/saving/test-runs.ts';
 import { TestHost } from '../../../../worker/test-host.ts';
 import { newestOf } from './current.ts';

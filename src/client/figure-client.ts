@@ -1,0 +1,89 @@
+/** The page's end of the one worker that all its figures share. It runs one job at a time. */
+
+import type { FigureEngineScope, FromFigureWorker } from '../figures/figure.worker.ts';
+import type { Job, Results } from '../figures/jobs.ts';
+import type { FigureMistake } from '../model/figures/figure.ts';
+import { workerAddresses } from './worker-addresses.ts';
+
+export type { Job };
+
+export class FigureMistakes extends Error {
+  readonly mistakes: readonly FigureMistake[];
+
+  constructor(mistakes: readonly FigureMistake[]) {
+    super(mistakes.map(({ line, what }) => `Line ${line}: ${what}`).join('\n'));
+    this.mistakes = mistakes;
+  }
+}
+
+/** Beside the script that this is a part of. */
+const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElement).src).href;
+
+/** The worker takes about 90 MB, and gives them back when it has had nothing to do for so long. */
+const IDLE_MS = 500;
+/** A reader who has used a figure's controls will probably do so again, and should not wait for a new worker. */
+const IDLE_IN_USE_MS = 10_000;
+/** The worker holds the cluster of a live run, which a new one would have to rebuild. */
+const IDLE_LIVE_MS = 60_000;
+
+let worker: Worker | undefined;
+let idle: ReturnType<typeof setTimeout> | undefined;
+let keptUntil = 0;
+let queue: Promise<unknown> = Promise.resolve();
+
+function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
+  return new Promise((resolve, reject) => {
+    worker ??= new Worker(address());
+    worker.onmessage = ({ data }) => resolve(data);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      endWorker();
+      reject(new Error(event.message));
+    };
+    worker.postMessage(job);
+  });
+}
+
+function endWorker(): void {
+  worker?.terminate();
+  worker = undefined;
+}
+
+/** A browser is slow to free what a worker has used for other live figures, unless the worker ends. */
+export function renewWorker(): void {
+  queue = queue.then(endWorker);
+}
+
+async function anywhere(job: Job): Promise<FromFigureWorker> {
+  const scope = globalThis as FigureEngineScope;
+  for (const address of scope.orreryReplyTo ? [] : workerAddresses(workerUrl)) {
+    const reply = await inWorker(job, address).catch(() => undefined);
+    if (reply !== undefined) return reply;
+  }
+  if (scope.orreryReplyTo === undefined)
+    await new Promise((onload, reject) => {
+      const onerror = (): void => reject(new Error(`${workerUrl} could not be loaded`));
+      document.head.append(Object.assign(document.createElement('script'), { src: workerUrl, onload, onerror }));
+    });
+  return (await scope.orreryReplyTo?.(job)) as FromFigureWorker;
+}
+
+/** Rejects with `FigureMistakes` where the figure is wrong. A job that `isWanted` no longer when its turn comes is dropped. */
+export function ask<Want extends keyof Results>(
+  job: Job & { readonly want: Want },
+  isWanted: () => boolean = () => true,
+): Promise<Results[Want] | undefined> {
+  const answer = queue.then(async () => {
+    if (!isWanted()) return undefined;
+    clearTimeout(idle);
+    const reply = await anywhere(job);
+    const isInUse = job.value !== undefined || Boolean(job.moves?.length);
+    if (job.order) keptUntil = performance.now() + IDLE_LIVE_MS;
+    idle = setTimeout(endWorker, Math.max(keptUntil - performance.now(), isInUse ? IDLE_IN_USE_MS : IDLE_MS));
+    if ('failure' in reply) throw new Error(reply.failure);
+    if ('mistakes' in reply) throw new FigureMistakes(reply.mistakes);
+    return isWanted() ? (reply.result as Results[Want]) : undefined;
+  });
+  queue = answer.catch(() => {});
+  return answer;
+}

@@ -1,0 +1,8 @@
+import { expect, it } from 'vitest';
+import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
+import { everyThirdInCi } from '../../engine/testing/effort.ts';
+import { flawsInSweep, lessonsIn } from './test-sweep.ts';
+
+it.each(everyThirdInCi(lessonsIn('outages')))('%s plays as it says, and its pictures show what it needs', (path) => {
+  expect(flawsInSweep(path, lessonAt(path))).toEqual([]);
+});
