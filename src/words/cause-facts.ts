@@ -83,7 +83,11 @@ export interface CauseFacts {
   'mount-fails': { app: string; message: string };
   'setup-fails': { app: string; message: string };
 
-  'image-unavailable': { app: string; image: string; why: 'invalid' | 'missing' | 'denied' | 'never' | 'other' };
+  'image-unavailable': {
+    app: string;
+    image: string;
+    why: 'invalid' | 'missing' | 'denied' | 'unlisted' | 'never' | 'other';
+  };
   'tag-invented': { app: string; image: string; tag: string };
   'limit-too-small': { app: string; container: string; limit: string; bytes: number };
   'container-cannot-start': { app: string; container: string; message: string };

@@ -47,8 +47,8 @@ export function checkOptions(options: ClusterOptions): void {
     if (options[name] === false && (options.bare || options.addons === false))
       throw new OptionsError(`${name}: false cannot be combined with bare or addons: false`);
   }
-  if (typeof (options.followsCalls ?? false) !== 'boolean')
-    throw new OptionsError('followsCalls has to be true or false');
+  for (const name of ['followsCalls', 'knownImagesOnly'] as const)
+    if (typeof (options[name] ?? false) !== 'boolean') throw new OptionsError(`${name} has to be true or false`);
   checkProxyMode(proxyModeOf(options));
   for (const field of ['maxPerCore', 'min'] as const) {
     const value = conntrackConfigOf(options.proxyConfig)[field] ?? 0;
@@ -139,9 +139,10 @@ export const installedVersion = ({ version = DEFAULT_VERSION }: ClusterOptions):
   version === DEFAULT_VERSION ? {} : { version: RELEASES[version].kubernetes };
 
 /** The part of a machine's configuration that says how readily its pods start. */
-export const waiversOf = ({ lenient, images }: ClusterOptions): Waivers & GivenImages => ({
+export const waiversOf = ({ lenient, images, knownImagesOnly }: ClusterOptions): Waivers & GivenImages => ({
   ...(lenient && { waived: WAIVED_IF_LENIENT }),
   ...(images && { images }),
+  ...(knownImagesOnly && { knownImagesOnly }),
 });
 
 /** How many etcd members the options ask for: as many as given, else 3 in profile `ha`, else one on each control plane. */

@@ -74,6 +74,8 @@ export interface ClusterOptions {
    * object describes it, as an entry of the ConfigMap `orrery-images` does.
    */
   readonly images?: Readonly<Record<string, false | object>>;
+  /** True: registries have only the images that Orrery knows or that are described, so that a typo fails to pull. */
+  readonly knownImagesOnly?: boolean;
   readonly machines?: readonly MachineSpec[];
   /** Size of every machine that `machines` does not describe; quantities. */
   readonly nodeResources?: { readonly cpu?: string; readonly memory?: string; readonly pods?: string };

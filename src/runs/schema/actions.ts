@@ -124,6 +124,11 @@ export const CLUSTER = fields('The cluster to begin with. The default has one co
     type: 'boolean',
     description: 'True: invented tags are pulled, and pods start under the looser rules of version 0.1.0.',
   },
+  knownImagesOnly: {
+    type: 'boolean',
+    description: 'True: only images that Orrery knows or that are described can be pulled, so a mistyped one fails.',
+  },
+  images: map('Descriptions of images, by their names. `{ inherit: true }` only says that an image exists.', true),
   followsCalls: {
     type: 'boolean',
     description: 'True: a request of users fails if a call that its pod makes to another app fails, as in free play.',

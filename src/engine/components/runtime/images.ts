@@ -1,6 +1,6 @@
 import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
-import { readDescription } from '../../os/cri/image-description.ts';
+import { type GivenImages, readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { enforces, type Waivers } from '../../os/node/start-rules.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
@@ -10,7 +10,7 @@ import { SHOP_VERSIONS } from './course-images.ts';
 import { type Image, make, type Row, UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
 import { postgresOf } from './official-images.ts';
-import { canBeRepository, canBeTag, seemsInvented } from './registry.ts';
+import { canBeRepository, canBeTag, isKnownRepository, seemsInvented } from './registry.ts';
 import { OLD_ECHO } from './routes.ts';
 
 export type { HttpKind, Image } from './image.ts';
@@ -59,24 +59,34 @@ function remembered(key: string, find: () => Image): Image {
 const RESERVED_HOST = /\.(example\.(com|net|org)|example|invalid|test)$/i;
 
 /** Why a registry does not have an image, as containerd words it; undefined if it has. */
-export function pullError(reference: ImageReference, machine: Waivers = {}): PullError | undefined {
+export function pullError(reference: ImageReference, machine: Waivers & GivenImages = {}): PullError | undefined {
   const { domain, tag, digest } = reference;
-  const full = canonicalName(reference);
-  if (!canBeRepository(familiarName(reference))) {
-    if (domain !== 'docker.io') return notFound(reference);
-    return unresolved(
-      'Unknown',
-      full,
-      'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
-    );
-  }
+  if (!canBeRepository(familiarName(reference))) return noRepository(reference);
   const host = domain.replace(/:\d+$/, '');
   if (RESERVED_HOST.test(host))
     return unreachable(reference, 'Unknown', `lookup ${host} on ${NODE_NAME_SERVER}:53: no such host`);
   const image = imageOf(reference);
+  if (machine.knownImagesOnly && !isKnownRepository(image)) return noRepository(reference);
   const isInvented = enforces(machine, 'real-tags') && seemsInvented(image, tag);
   if (digest !== '' || (canBeTag(image, tag) && !isInvented)) return undefined;
   return notFound(reference);
+}
+
+/** Docker Hub does not say whether a repository is missing or private. */
+function noRepository(reference: ImageReference): PullError {
+  if (reference.domain !== 'docker.io') return notFound(reference);
+  return unresolved(
+    'Unknown',
+    canonicalName(reference),
+    'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed',
+  );
+}
+
+/** Whether only `knownImagesOnly` keeps an image from being pulled. It may well exist in a real registry. */
+export function needsOpenRegistry(text: string): boolean {
+  const parsed = parseImageReference(text);
+  if (!parsed.ok || pullError(parsed.reference)) return false;
+  return pullError(parsed.reference, { knownImagesOnly: true }) !== undefined;
 }
 
 export function notFound(reference: ImageReference): PullError {

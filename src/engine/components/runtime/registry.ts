@@ -1,3 +1,4 @@
+import { softwareOfImage } from '../../../model/apps/known-images.ts';
 import { areOneTypoApart } from '../../../model/text/typos.ts';
 import { wordsOf } from '../../os/shell/tools/io.ts';
 import { COURSE_TAGS } from './course-images.ts';
@@ -43,6 +44,18 @@ const isMisspeltCourseImage = (name: string): boolean =>
   name.startsWith('orrery/') &&
   !COURSE_TAGS.has(name) &&
   [...COURSE_TAGS.keys()].some((known) => areOneTypoApart(name, known));
+
+/** The images of the add-ons that Orrery installs, and of those that its lessons name, without a model of their own. */
+const WITHOUT_MODEL = new Set(
+  wordsOf(`
+calico/node envoyproxy/envoy envoyproxy/gateway ghcr.io/flannel-io/flannel kubernetesui/dashboard
+kubernetesui/metrics-scraper quay.io/fluentd_elasticsearch/fluentd quay.io/metallb/controller quay.io/metallb/speaker
+openpolicyagent/opa quay.io/prometheus/node-exporter weaveworks/weave-kube`),
+);
+
+/** Whether Orrery knows that a repository exists, even if it cannot imitate its program. */
+export const isKnownRepository = ({ name, known }: Image): boolean =>
+  known || OFFICIAL.has(name) || WITHOUT_MODEL.has(name) || softwareOfImage(name) !== undefined;
 
 /** Whether only its wording speaks against a tag. */
 export const seemsInvented = ({ name }: Image, tag: string): boolean =>

@@ -8,8 +8,9 @@ import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Repair } from '../../../model/protocol/diagnosis.ts';
 import type { CauseFacts, FindingFact } from '../../../words/facts.ts';
 import { timeOf } from '../../api/time.ts';
-import { inventedTagOf } from '../../components/runtime/images.ts';
+import { inventedTagOf, needsOpenRegistry } from '../../components/runtime/images.ts';
 import { LEAST_MEMORY_LIMIT } from '../../os/cri/memory-limits.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { type Cause, titleOf } from './cause.ts';
 import { changingContainer, type Patient, runOf, specOf } from './container-run.ts';
 import { fieldBehindExit } from './exits.ts';
@@ -43,7 +44,10 @@ export function whyImageIsMissing({ exam, pod, workload }: Patient, image: strin
     why === 'other' && failure?.message ? [{ say: 'kubernetes-says', message: failure.message }] : [];
   const tag = why === 'missing' ? inventedTagOf(image) : undefined;
   if (tag !== undefined) return { subject, fact: { say: 'tag-invented', app: titleOf(subject), image, tag } };
-  return { subject, fact: { say: 'image-unavailable', app: titleOf(subject), image, why }, details };
+  const node = exam.kernel.machines.get(pod.spec?.nodeName ?? '')?.config as MachineConfig | undefined;
+  const isUnlisted = (why === 'missing' || why === 'denied') && node?.knownImagesOnly && needsOpenRegistry(image);
+  const fact = { say: 'image-unavailable', app: titleOf(subject), image, why: isUnlisted ? 'unlisted' : why } as const;
+  return { subject, fact, details };
 }
 
 export function isSameImage(named: string, image: string): boolean {

@@ -68,8 +68,9 @@ export const IMAGES_CONFIG_MAP = 'orrery-images';
 export const descriptionKey = (container: string): string => `image.orrery/${container}`;
 
 export interface GivenImages {
-  /** The cluster's option of that name. */
+  /** The cluster's options of these names. */
   readonly images?: ClusterOptions['images'];
+  readonly knownImagesOnly?: boolean;
 }
 
 const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');

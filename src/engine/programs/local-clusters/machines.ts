@@ -58,7 +58,8 @@ export const ANSWERS: Answerers = {
     kernel.post(KUBECTL, `machine@${LAPTOP}`, news, kernel.now, kernel.current, false);
     const laptop = laptopIn(kernel);
     const version = plan?.options.version ?? nearestVersion(laptop.version);
-    const kept = { version, lenient: laptop.waived && true, images: laptop.images };
+    const { waived, images, knownImagesOnly } = laptop;
+    const kept = { version, lenient: waived && true, images, knownImagesOnly };
     if (plan) addMachines(kernel, { ...plan, options: { ...plan.options, ...kept } });
     return version;
   },

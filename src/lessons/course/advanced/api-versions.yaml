@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: API versions and custom kinds
 tagline: What does "no matches for kind" mean?
@@ -17,7 +17,7 @@ commands:
     text: List the kinds that have been added
   - run: kubectl explain sale.spec
     text: Show the fields of a kind
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: extensions/v1beta1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Break an operator, then build your own
 tagline: What goes wrong with operators?
@@ -15,7 +15,7 @@ commands:
   - { run: kubectl logs deployment/shop-operator --tail=5, text: Read why an operator is stuck }
   - { run: 'kubectl auth can-i create services --as=system:serviceaccount:default:shop-operator', text: Check a permission of an operator }
   - { run: "kubectl get shop berlin -o jsonpath='{.metadata.finalizers}'", text: See what a deletion is waiting for }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   role.yaml: |
     apiVersion: rbac.authorization.k8s.io/v1

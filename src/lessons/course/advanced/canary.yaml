@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Canary and blue-green releases
 tagline: How do I try a new version on a few customers?
@@ -16,7 +16,7 @@ commands:
     text: List pods with a column for one label
   - run: kubectl set selector service shop app=shop,track=stable
     text: Point a Service at other pods
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   canary.yaml: |
     apiVersion: apps/v1

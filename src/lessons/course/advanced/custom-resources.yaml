@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Custom resources and operators
 tagline: Can Kubernetes learn a kind of my own?
@@ -14,7 +14,7 @@ commands:
   - { run: kubectl get crds, text: List the kinds that were added to the cluster }
   - { run: kubectl explain shop.spec, text: Show the fields of a custom kind }
   - { run: kubectl logs deployment/shop-operator, text: See what an operator has done }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: example.com/v1

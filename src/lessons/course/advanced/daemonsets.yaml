@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: DaemonSets
 tagline: How do I run one pod on every node?
@@ -15,7 +15,7 @@ commands:
     text: List the DaemonSets of all namespaces
   - run: kubectl describe node kind-worker2
     text: Show a node's labels, taints and pods
-cluster: { version: '1.36', controlPlanes: 0, workers: 2 }
+cluster: { version: '1.36', controlPlanes: 0, workers: 2, knownImagesOnly: true }
 files:
   agent.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Drains and disruption budgets
 tagline: How do I repair a node while the shop stays open?
@@ -18,7 +18,7 @@ commands:
     text: Open it again
   - run: kubectl get pdb
     text: Show how many evictions each budget allows
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   budget.yaml: |
     apiVersion: policy/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Graceful shutdown
 tagline: How do I stop a pod without losing a request?
@@ -16,7 +16,7 @@ commands:
     text: Replace all pods, as a release would
   - run: kubectl delete pod NAME --grace-period=5
     text: Give one pod only five seconds to stop
-cluster: { version: '1.36', workers: 1 }
+cluster: { version: '1.36', workers: 1, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

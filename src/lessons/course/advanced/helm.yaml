@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Helm
 tagline: How do I install an app as one package?
@@ -20,7 +20,7 @@ commands:
     text: Change one value, and keep the others
   - run: helm rollback shop
     text: Go back to the previous revision
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   Chart.yaml: |
     apiVersion: v2

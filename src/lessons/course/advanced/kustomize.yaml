@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Kustomize
 tagline: How do test and production share their files?
@@ -15,7 +15,7 @@ commands:
     text: Print what the overlay in this folder would apply
   - run: kubectl apply -k .
     text: Apply an overlay
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

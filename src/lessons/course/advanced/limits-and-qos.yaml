@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Limits and QoS classes
 tagline: Who suffers when CPU or memory runs out?
@@ -18,6 +18,7 @@ commands:
     text: List recent evictions
 cluster:
   version: '1.36'
+  knownImagesOnly: true
   machines:
     - { name: kind-control-plane, role: control-plane }
     - { name: kind-worker, role: worker, memory: 2Gi }

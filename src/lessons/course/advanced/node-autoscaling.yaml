@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Nodes that come and go
 tagline: What if the new pods fit on no node?
@@ -18,6 +18,7 @@ commands:
     text: Show why each node stays
 cluster:
   version: '1.36'
+  knownImagesOnly: true
   profile: cloud
   workers: 1
   nodeResources: { cpu: '2' }

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Choosing nodes
 tagline: How do I decide where my pods run?
@@ -20,6 +20,7 @@ commands:
     text: Remove that taint
 cluster:
   version: '1.36'
+  knownImagesOnly: true
   machines:
     - { name: kind-control-plane, role: control-plane }
     - { name: kind-worker, role: worker, cpu: '8', labels: { disk: hdd } }

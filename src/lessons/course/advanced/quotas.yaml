@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Quotas and default limits
 tagline: How do I stop one team from taking the whole cluster?
@@ -15,7 +15,7 @@ commands:
     text: Show what a namespace has used of its quota
   - run: kubectl get events -n lab
     text: Find out why pods were refused
-cluster: { version: '1.36', workers: 1, nodeResources: { cpu: '4' } }
+cluster: { version: '1.36', workers: 1, nodeResources: { cpu: '4' }, knownImagesOnly: true }
 files:
   quota.yaml: |
     apiVersion: v1

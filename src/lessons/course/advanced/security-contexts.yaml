@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Security contexts
 tagline: What can an intruder do in my container?
@@ -15,7 +15,7 @@ commands:
     text: Show the user that a container runs as
   - run: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
     text: Refuse unsafe pods in a namespace
-cluster: { version: '1.36', workers: 1 }
+cluster: { version: '1.36', workers: 1, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

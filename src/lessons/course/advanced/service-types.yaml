@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Service types
 tagline: Who can reach my Service, and from where?
@@ -15,7 +15,7 @@ commands:
     text: Show types, node ports and public addresses
   - run: kubectl expose deployment shop --port=80 --target-port=8080 --type=LoadBalancer
     text: Give an app a public address
-cluster: { version: '1.36', profile: cloud, workers: 3 }
+cluster: { version: '1.36', profile: cloud, workers: 3, knownImagesOnly: true }
 files:
   service.yaml: |
     apiVersion: v1

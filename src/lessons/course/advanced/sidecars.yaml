@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Init containers and sidecars
 tagline: How do I give my app a helper?
@@ -16,7 +16,7 @@ commands:
     text: Read the log of one container in a pod
   - run: kubectl exec deploy/shop -c prices -- ls /page
     text: Run a command in one container of a pod
-cluster: { version: '1.36', workers: 1 }
+cluster: { version: '1.36', workers: 1, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

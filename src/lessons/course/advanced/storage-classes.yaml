@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: StorageClasses
 tagline: Where do disks come from, and where do they go?
@@ -16,7 +16,7 @@ commands:
     text: List the kinds of disk on offer
   - run: kubectl get pvc,pv
     text: List claims and disks, with their access modes and reclaim policies
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   class.yaml: |
     apiVersion: storage.k8s.io/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Write an operator
 tagline: How do I write a controller of my own?
@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl logs deployment/shop-operator, text: 'Read the errors of an operator, and what it has logged' }
   - { run: kubectl get shop berlin -o yaml, text: Show a custom resource with its status }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   code.yaml: |
     apiVersion: v1

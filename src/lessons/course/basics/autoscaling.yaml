@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: Autoscaling
 tagline: How does the shop keep up with a rush?
@@ -7,7 +7,7 @@ description: A rush overwhelms the shop. You let an autoscaler choose the number
 minutes: 7
 parts: [controller-manager, kubelet]
 explainedIn: [controller-manager]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Let a HorizontalPodAutoscaler choose the number of pods.
   - Tell how it reacts when the load rises and when it falls.

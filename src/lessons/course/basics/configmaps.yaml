@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: ConfigMaps
 tagline: Where do my settings go?
@@ -15,7 +15,7 @@ commands:
   - { run: kubectl exec deployment/shop -- printenv GREETING, text: Show the value that a container really has }
   - { run: kubectl get configmaps, text: List the ConfigMaps }
   - { run: kubectl rollout restart deployment shop, text: Replace all pods of a Deployment }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   config.yaml: |
     apiVersion: v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: How to debug
 tagline: It does not work. Where do I look?
@@ -16,7 +16,7 @@ commands:
   - { run: kubectl logs deployment/shop, text: Show what the program itself printed }
   - { run: 'kubectl port-forward deployment/shop 8080:8080', text: Open a tunnel from your computer to a pod }
   - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: Deployments
 tagline: How do I keep several pods running?
@@ -16,7 +16,7 @@ commands:
   - { run: kubectl scale deployment shop --replicas=3, text: Change the number of pods }
   - { run: kubectl delete pods -l app=shop, text: Delete all pods that have a label }
   - { run: kubectl delete deployment shop, text: Remove an app with all its pods }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: Reading and writing YAML
 tagline: How do I describe a pod in a file?
@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl apply -f shop.yaml, text: Make the cluster match a file }
   - { run: kubectl describe pod shop, text: Show a pod's details and what has happened to it }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: From docker run to a Pod
 tagline: How do I run a container?
@@ -17,7 +17,7 @@ commands:
   - { run: kubectl logs shop, text: Read what a pod's container has printed }
   - { run: kubectl exec shop -- hostname, text: Run a command inside a pod }
   - { run: kubectl delete pod shop, text: Stop and remove a pod }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: Open your shop
     view: idea/cluster

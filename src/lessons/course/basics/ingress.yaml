@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: Ingress and Gateway
 tagline: How do users get in?
@@ -7,7 +7,7 @@ description: Customers on the internet cannot reach your shop. You open one fron
 minutes: 10
 parts: [services, cloud]
 explainedIn: [request, cloud-controller]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Explain why an Ingress needs a controller.
   - Add a path to an Ingress, and tell which rule a URL matches.

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
@@ -7,7 +7,7 @@ description: Your customers are waiting for their invoices. You send them with a
 minutes: 9
 parts: [controller-manager]
 explainedIn: [controller-manager]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Run work that has an end as a Job.
   - Tell what a Job does when a pod fails.

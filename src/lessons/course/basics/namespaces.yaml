@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Names and namespaces
 tagline: How do several teams share a cluster?
@@ -7,7 +7,7 @@ description: The stock app has moved to another team's namespace, and the shop h
 minutes: 7
 parts: [dns, apiserver]
 explainedIn: [dns]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Look into another namespace with `-n`.
   - Run a second copy of an app in a namespace of its own.

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: NetworkPolicy
 tagline: Who may talk to whom?
@@ -7,7 +7,7 @@ description: A hacked blog is reading your stock. You build a wall around it, an
 minutes: 7
 parts: [cni, services]
 explainedIn: [cni]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Explain how a NetworkPolicy puts a wall around pods.
   - Let in only the pods that have a certain label.

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: Probes
 tagline: How does Kubernetes know that my app works?
@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl get pods, text: Show which pods are ready and how often they have restarted }
   - { run: 'kubectl set image deployment/shop shop=orrery/shop:2.1', text: Release another version }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Permissions with RBAC
 tagline: Who may do what in the cluster?
@@ -7,7 +7,7 @@ description: Your support tool cannot help a customer, because it has no permiss
 minutes: 8
 parts: [apiserver]
 explainedIn: [api-server]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - List permissions in a Role, and hand them out with a RoleBinding.
   - Test what another account is allowed to do.

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: Resource requests
 tagline: Why is there no room for my pod?
@@ -7,7 +7,7 @@ description: The shop cannot start, although the nodes are almost idle. You find
 minutes: 8
 parts: [scheduler, kubelet]
 explainedIn: [scheduler, containerd]
-cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi }, knownImagesOnly: true }
 learned:
   - Reserve CPU and memory for a pod with `requests`.
   - Find out why a pod is Pending.

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl rollout history deployment shop, text: List the earlier versions of a Deployment }
   - { run: kubectl rollout undo deployment shop, text: Go back to the previous version }
-cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi }, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

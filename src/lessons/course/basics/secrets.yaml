@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 marking: strict
 title: Secrets
 tagline: Where do passwords go?
@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl create secret generic payment --from-literal=key=teapot123, text: Store a value in a Secret }
   - { run: "kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d", text: Read a value of a Secret }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Services and labels
 tagline: How do other pods find mine?
@@ -16,7 +16,7 @@ commands:
   - { run: kubectl get pods --show-labels, text: List pods with their labels }
   - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
   - { run: kubectl exec client -- curl shop, text: Call a Service from inside the cluster }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   service.yaml: |
     apiVersion: v1

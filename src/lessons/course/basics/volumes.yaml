@@ -1,5 +1,5 @@
 lesson: 2
-revision: 6
+revision: 7
 marking: strict
 title: Volumes and StatefulSets
 tagline: How does data outlive a pod?
@@ -7,7 +7,7 @@ description: The shop loses its orders whenever it crashes. You move them to saf
 minutes: 8
 parts: [controller-manager, kubelet]
 explainedIn: [kubelet, controller-manager]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 learned:
   - Tell which files survive a crash, and which survive a new pod.
   - Give a pod a disk with a PersistentVolumeClaim.

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: A year later
 description: The cluster has run for a year, and now kubectl fails.
 topic: cluster
 difficulty: medium
 domains: [cka/architecture, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   days: 370..400
 stops:

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The morning after maintenance
 description: The nodes are healthy, and the pods wait.
 topic: cluster
 difficulty: easy
 domains: [cka/architecture, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The drain never ends
 description: One pod refuses to leave its node.
 topic: cluster
 difficulty: medium
 domains: [cka/architecture, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

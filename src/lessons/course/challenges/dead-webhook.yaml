@@ -1,12 +1,18 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: No pod can be created
 description: Running pods are fine, but no new pod starts.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting, cka/architecture, ckad/configuration]
-cluster: { version: '1.36' }
+cluster:
+  version: '1.36'
+  knownImagesOnly: true
+  images:
+    example/policy-check: { inherit: true }
+    example/image-check: { inherit: true }
+    example/label-check: { inherit: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   checker: [policy-check, image-check, label-check]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Exit code 137
 description: The containers are killed, and their logs show no error.
 topic: pods
 difficulty: medium
 domains: [ckad/configuration, ckad/observability, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [resizer, indexer, encoder, importer]
   ns: [retail, billing, media, support, research]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The migration failed
 description: A Job has given up, and applying it again changes nothing.
 topic: workloads
 difficulty: medium
 domains: [ckad/design, ckad/observability]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   job: [migrate, upgrade-db, add-indexes]
   version: 12..98

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Forbidden, despite the Role
 description: The Role, the binding and the account all exist.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, cka/architecture]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   account: [watcher, reporter, dashboard, auditor]
   ns: [retail, billing, media, support, research]

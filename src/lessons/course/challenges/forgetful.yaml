@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: It forgets everything
 description: The app has a persistent volume, and loses its data with every pod.
 topic: storage
 difficulty: medium
 domains: [cka/storage, ckad/design]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [notes, guestbook, diary, journal]
   data: [/var/lib/app, /srv/state, /opt/store]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The Friday release
 description: A new version went out, and nothing came up.
 topic: workloads
 difficulty: easy
 domains: [ckad/deployment, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

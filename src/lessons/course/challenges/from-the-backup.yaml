@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Back from the backup
 description: A namespace was deleted, and only a snapshot of etcd still has it.
 topic: cluster
 difficulty: hard
 domains: [cka/architecture, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

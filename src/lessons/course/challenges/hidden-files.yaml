@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Where did the home page go?
 description: One file was added, and the others disappeared.
 topic: configuration
 difficulty: medium
 domains: [ckad/configuration, ckad/design]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   page: [robots.txt, terms.txt, contact.txt]

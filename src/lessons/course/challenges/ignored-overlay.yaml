@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The overlay has no effect
 description: Kustomize reports no error, and changes nothing.
 topic: workloads
 difficulty: medium
 domains: [ckad/deployment, cka/architecture]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   tag: ['1.27', '1.28', '1.29']

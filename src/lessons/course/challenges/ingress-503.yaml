@@ -1,12 +1,12 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: 503 from the front door
 description: One path of an Ingress works, and the new one does not.
 topic: services
 difficulty: medium
 domains: [ckad/networking, cka/networking]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   port: [8000, 8081, 8888, 9000]

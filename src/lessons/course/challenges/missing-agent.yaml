@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: One node is not monitored
 description: A DaemonSet reports all pods ready, but one node has none.
 topic: scheduling
 difficulty: easy
 domains: [cka/workloads, ckad/design]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   agent: [node-agent, log-agent, probe-agent]
   node: [kind-worker, kind-worker2, kind-worker3]

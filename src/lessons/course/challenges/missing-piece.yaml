@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Something is missing
 description: The image is there, but the containers are never created.
 topic: configuration
 difficulty: easy
 domains: [ckad/configuration, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Never enough pods
 description: A shop asks for four replicas, and its new pods vanish before they are ready.
@@ -10,7 +10,7 @@ vary:
   town: [berlin, lisbon, oslo, vienna, dublin]
   tools: [tools, platform, finance]
   old: [housekeeper, tidy-up, night-shift]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: Never enough pods
     prepare:

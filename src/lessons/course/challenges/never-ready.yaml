@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Running, but never ready
 description: The containers run, and the Service will not use them.
 topic: pods
 difficulty: easy
 domains: [ckad/observability, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

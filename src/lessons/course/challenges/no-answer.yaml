@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The site does not answer
 description: All pods are running, and every request is refused.
 topic: services
 difficulty: easy
 domains: [ckad/networking, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   site:
     - { app: shop, typo: shpo }

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Where are the pods?
 description: The Deployment wants three pods, but there is not even a Pending one.
 topic: configuration
 difficulty: medium
 domains: [ckad/configuration, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: It never ran at all
 description: The containers fail, and there is no log to read.
 topic: pods
 difficulty: easy
 domains: [ckad/design, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [greeter, banner, notice, motd]
   word: [welcome, open, hello, soon]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The release that never arrives
 description: The Deployment has the new image, and the pods have the old one.
 topic: workloads
 difficulty: easy
 domains: [ckad/deployment, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   release: [{ old: '1.26', new: '1.27' }, { old: '1.27', new: '1.28' }, { old: '1.25', new: '1.28' }]

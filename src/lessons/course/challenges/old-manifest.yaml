@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: A manifest from another time
 description: It worked for years, and this cluster rejects it.
 topic: workloads
 difficulty: easy
 domains: [ckad/observability, ckad/deployment]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   version: [extensions/v1beta1, apps/v1beta1]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Only one node gets it wrong
 description: The same request works on two workers, and fails on the third.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting, cka/networking]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   node: [kind-worker, kind-worker2, kind-worker3]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Hardened to a halt
 description: Since the security review, the app exits at once.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, ckad/design]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [thumbnails, invoices, exports, reports]
   directory: [/tmp, /var/tmp, /home]

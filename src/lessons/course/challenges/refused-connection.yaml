@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Connection refused
 description: kubectl cannot reach the cluster after an edit.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   typo: [authorisation-mode, authorization-modes, authorization-node]
 stops:

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The data is still there
 description: A claim was deleted by mistake, and the new one does not bind.
 topic: storage
 difficulty: hard
 domains: [cka/storage, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

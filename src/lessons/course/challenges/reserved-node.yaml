@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The reserved node stays empty
 description: A node was set aside for one app, and that app waits.
 topic: scheduling
 difficulty: medium
 domains: [cka/workloads, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [ledger, payments, trainer, vault]
   node: [kind-worker, kind-worker2, kind-worker3]

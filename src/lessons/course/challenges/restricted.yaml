@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Not in this namespace
 description: The Deployment was accepted, but its pods are rejected.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, cka/architecture]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

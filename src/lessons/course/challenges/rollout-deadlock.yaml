@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Three nodes, and a fourth pod
 description: The rollout began, and has not moved since.
 topic: scheduling
 difficulty: hard
 domains: [cka/workloads, ckad/deployment]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

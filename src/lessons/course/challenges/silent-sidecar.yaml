@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The sidecar sees nothing
 description: Both containers run, and no log line gets out.
 topic: pods
 difficulty: medium
 domains: [ckad/design, ckad/observability]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   directory: [/var/log/app, /logs, /srv/log]

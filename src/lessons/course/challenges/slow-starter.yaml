@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Killed while loading
 description: The app needs time to start, and never gets it.
 topic: pods
 difficulty: hard
 domains: [ckad/observability, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The old price
 description: The ConfigMap was changed, and the app has not noticed.
 topic: configuration
 difficulty: easy
 domains: [ckad/configuration, cka/workloads]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, tickets, bakery, cinema]
   old: 10..19

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Still initializing
 description: The pods have a node and an address, and their app never starts.
 topic: pods
 difficulty: medium
 domains: [ckad/design, ckad/observability]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   store: [cache, sessions, queue]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Two versions at once
 description: Every other visitor sees the old version.
 topic: workloads
 difficulty: medium
 domains: [ckad/deployment, ckad/networking]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   label: [slot, track, colour]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Waiting for a disk
 description: A pod waits for its claim, and the claim never gets a volume.
 topic: storage
 difficulty: easy
 domains: [cka/storage, ckad/design]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   class: [fast-ssd, gp3, premium, managed-disk]

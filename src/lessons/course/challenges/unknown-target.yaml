@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The autoscaler does nothing
 description: One pod is busy, and no second one comes.
 topic: workloads
 difficulty: medium
 domains: [cka/workloads, ckad/configuration]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [encoder, renderer, solver, crawler]
   percent: [50, 60, 70]

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Deleted, but still there
 description: A custom resource has been deleted, and its pods are still running.
@@ -8,7 +8,7 @@ difficulty: medium
 domains: [ckad/configuration, cka/architecture]
 vary:
   town: [berlin, lisbon, oslo, vienna, dublin]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: Deleted, but still there
     prepare:

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: May scale, but cannot
 description: A Role lists the right verbs and the right resource.
 topic: security
 difficulty: hard
 domains: [cka/architecture, ckad/configuration]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The kubelet will not start
 description: A node is NotReady, and restarting its kubelet does not help.
 topic: cluster
 difficulty: medium
 domains: [cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   node: [kind-worker, kind-worker2, kind-worker3]
 stops:

@@ -1,12 +1,12 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: The right password is wrong
 description: The Secret looks correct, and the database disagrees.
 topic: configuration
 difficulty: hard
 domains: [ckad/configuration, cka/troubleshooting]
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: API server
 tagline: Why does everything go through the API server?
@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get deployment shop -o yaml, text: Show an object as it is stored }
   - { run: kubectl get pods --watch, text: Watch every change to pods }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: Everything is an object
     view: map

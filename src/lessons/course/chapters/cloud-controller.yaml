@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Cloud controller
 tagline: Who orders a load balancer?
@@ -11,7 +11,7 @@ learned:
   - Say what the cloud controller manager does about a lost machine.
 commands:
   - { run: kubectl get service shop, text: See whether a Service has its public address }
-cluster: { version: '1.36', profile: cloud }
+cluster: { version: '1.36', profile: cloud, knownImagesOnly: true }
 stops:
   - name: A public address, please
     view: map

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: CNI
 tagline: Who gives out addresses?
@@ -11,7 +11,7 @@ learned:
   - Keep other pods out with a NetworkPolicy.
 commands:
   - { run: kubectl get pods -o wide, text: List pods with their IP addresses }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: An address for each pod
     view: map

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: containerd
 tagline: What is a container?
@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get pods, text: See how often containers have restarted }
   - { run: kubectl rollout restart deployment shop, text: Replace the pods with fresh ones }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: v1

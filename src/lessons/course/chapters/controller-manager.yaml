@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Controller manager
 tagline: Who keeps three replicas running?
@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl scale deployment shop --replicas=3, text: Change how many pods you want }
   - { run: kubectl get replicasets, text: Compare the desired and the actual number }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: A pod on its own
     view: map

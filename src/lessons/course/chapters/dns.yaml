@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: DNS
 tagline: Who turns names into addresses?
@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl exec client -- nslookup shop, text: Look up a name from inside a pod }
   - { run: kubectl get deployment coredns -n kube-system, text: Check the cluster’s name server }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: Call it by its name
     view: map

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: etcd
 tagline: What does the cluster remember?
@@ -9,7 +9,7 @@ parts: [etcd]
 learned:
   - Work out how many members etcd can lose.
   - Say what stops without a majority, and what keeps running.
-cluster: { version: '1.36', etcdMembers: 3, workers: 2 }
+cluster: { version: '1.36', etcdMembers: 3, workers: 2, knownImagesOnly: true }
 stops:
   - name: The only data store
     view: map

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: kube-proxy
 tagline: Who writes the rules?
@@ -10,7 +10,7 @@ learned:
   - Explain how a request to a Service reaches a pod.
   - Recognize a node whose rules are out of date.
   - Say why one pod can get all of a client’s requests.
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: kubectl
 tagline: Who carries out my commands?
@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl get nodes, text: List the cluster’s computers }
   - { run: kubectl get pods, text: See what became of your pods }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: You and the API server
     view: map

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: kubelet
 tagline: Who starts containers?
@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl get pods, text: Show what the kubelets report about their pods }
   - { run: kubectl get nodes, text: Show which nodes still send heartbeats }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 4
+revision: 5
 marking: strict
 title: Scheduler
 tagline: Which node gets the pod?
@@ -14,7 +14,7 @@ commands:
   - { run: kubectl describe node kind-worker, text: Show how much of a node is reserved }
   - { run: kubectl cordon kind-worker, text: Close a node to new pods }
   - { run: kubectl uncordon kind-worker, text: Open it again }
-cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi }, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Service
 tagline: How can one address mean many pods?
@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get endpointslices, text: List the pods behind each Service }
   - { run: kubectl rollout undo deployment shop, text: Go back to the version before }
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   shop.yaml: |
     apiVersion: apps/v1

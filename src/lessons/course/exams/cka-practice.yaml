@@ -1,10 +1,10 @@
 lesson: 2
-revision: 2
+revision: 3
 marking: strict
 title: Practice exam for the CKA
 description: Twenty tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
 minutes: 120
-cluster: { version: '1.36', workers: 4 }
+cluster: { version: '1.36', workers: 4, knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   user: [ana, bo, chidi, dara, emil]

@@ -1,10 +1,10 @@
 lesson: 2
-revision: 3
+revision: 4
 marking: strict
 title: Practice exam for the CKAD
 description: Seventeen tasks on building, deploying and configuring apps. It is unofficial, and its tasks are our own.
 minutes: 120
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   cron: [backup, digest, cleanup, sync]

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Telemetry overloads the API server
 tagline: After OpenAI, 2024
 description: A new agent on every node lists large objects without a pause. Removing it needs the API server that it has brought down.
 minutes: 5
 parts: [apiserver]
-cluster: { version: '1.36', workers: 3 }
+cluster: { version: '1.36', workers: 3, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: The connection table is full
 tagline: After loveholidays, 2020
 description: A job opens a new connection for every request. A shop on the same node times out, although all its pods are healthy.
 minutes: 4
 parts: [kube-proxy]
-cluster: { version: '1.36', workers: 1, proxyConfig: { conntrack: { maxPerCore: 500, min: 2000 } } }
+cluster: { version: '1.36', workers: 1, proxyConfig: { conntrack: { maxPerCore: 500, min: 2000 } }, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: apps/v1

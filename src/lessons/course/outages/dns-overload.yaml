@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A rush takes down DNS
 tagline: After Zalando, 2019
 description: Every call of the shop looks up a name, and every look-up is eight queries. CoreDNS runs out of memory, again and again.
 minutes: 4
 parts: [dns]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

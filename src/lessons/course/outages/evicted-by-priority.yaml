@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Priorities evict production
 tagline: After Grafana Labs, 2019
 description: A new customer's pods have a priority, and production has none. The scheduler does as it is told.
 minutes: 4
 parts: [scheduler]
-cluster: { version: '1.36', workers: 3, nodeResources: { cpu: '2' } }
+cluster: { version: '1.36', workers: 3, nodeResources: { cpu: '2' }, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 3
+revision: 4
 title: Connections ignore the new pods
 tagline: After Jamf, 2023
 description: Two pods are overloaded while two others have nothing to do, behind the same Service.
 minutes: 4
 parts: [kube-proxy]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A node runs out of memory
 tagline: After NU.nl, 2019
 description: An alerting tool without a memory limit reads too much. The kernel kills the shop.
 minutes: 4
 parts: [kubelet]
-cluster: { version: '1.36', workers: 1, nodeResources: { memory: 4Gi } }
+cluster: { version: '1.36', workers: 1, nodeResources: { memory: 4Gi }, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A liveness probe kills a busy app
 tagline: After Daniel Martins, 2017
 description: A short rush makes the shop slow. Its liveness probe mistakes a slow pod for a dead one.
 minutes: 4
 parts: [kubelet]
-cluster: { version: '1.36', workers: 3 }
+cluster: { version: '1.36', workers: 3, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A storm of retries
 tagline: After Spotify, 2013
 description: A rush lasts two seconds. The clients' retries keep the shop down long after it is over.
 minutes: 4
 parts: [kube-proxy]
-cluster: { version: '1.36', workers: 3 }
+cluster: { version: '1.36', workers: 3, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 3
+revision: 4
 title: The autoscaler comes too late
 tagline: After Slack, 2021
 description: After quiet holidays everybody comes back at once, and capacity follows in slow steps.
 minutes: 5
 parts: [controller-manager, kubelet]
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Throttled at half the limit
 tagline: After Buffer, 2020
 description: The pods use half of their CPU limit, the nodes are idle, and requests time out.
 minutes: 4
 parts: [kubelet]
-cluster: { version: '1.36', workers: 3 }
+cluster: { version: '1.36', workers: 3, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: v1

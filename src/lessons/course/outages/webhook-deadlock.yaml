@@ -1,11 +1,16 @@
 lesson: 2
-revision: 3
+revision: 4
 title: A webhook blocks the recovery
 tagline: After Heureka, 2022
 description: Every new pod needs the approval of a webhook, which is a pod too.
 minutes: 4
 parts: [apiserver, controller-manager]
-cluster: { version: '1.36', workers: 2 }
+cluster:
+  version: '1.36'
+  workers: 2
+  knownImagesOnly: true
+  images:
+    example/guard: { inherit: true }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,11 +1,11 @@
 lesson: 2
-revision: 3
+revision: 4
 title: A silent webhook stops the controllers
 tagline: After Jetstack, 2019
 description: A webhook checks every write, including the control plane's own. When its node dies, nobody is left to notice.
 minutes: 5
 parts: [apiserver, controller-manager]
-cluster: { version: '1.36', workers: 3 }
+cluster: { version: '1.36', workers: 3, knownImagesOnly: true }
 files:
   setup.yaml: |
     apiVersion: apps/v1

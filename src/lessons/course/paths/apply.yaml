@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: What happens when you apply
 description: Follow one kubectl apply through every part of the cluster, from a file on your laptop to the first answered request.
 minutes: 4
@@ -7,7 +7,7 @@ parts: [kubectl, apiserver, etcd, controller-manager, scheduler, kubelet, kube-p
 learned:
   - Follow an apply from your file to the first request.
   - Name the component that does each step.
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 stops:
   - name: You apply a file
     view: idea/cluster

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Back up and restore etcd
 description: You save a snapshot of etcd, change the cluster, and take it back to the snapshot.
 minutes: 5
@@ -7,7 +7,7 @@ parts: [etcd, apiserver, kubelet]
 learned:
   - Save a snapshot of etcd.
   - Take a cluster back to a snapshot.
-cluster: { version: '1.36', workers: 2 }
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: A snapshot
     view: machines

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: The control plane goes down
 description: Switch off the computer that runs the cluster. Find out what users notice, and what happens when something else breaks too.
 minutes: 4
@@ -7,7 +7,7 @@ parts: [apiserver, etcd, kubelet, kube-proxy, controller-manager]
 learned:
   - Say what keeps working without the control plane.
   - Explain why a second failure is then not repaired.
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 stops:
   - name: Lights out
     view: idea/cluster

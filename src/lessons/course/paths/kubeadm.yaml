@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A cluster from nothing
 description: You turn two bare machines into a cluster with kubeadm, and see what each step adds.
 minutes: 6
@@ -7,7 +7,7 @@ parts: [kubelet, apiserver, cni]
 learned:
   - Build a cluster with kubeadm.
   - Explain why a new node is NotReady.
-cluster: { version: '1.36', bare: true, workers: 1 }
+cluster: { version: '1.36', bare: true, workers: 1, knownImagesOnly: true }
 stops:
   - name: The first node
     view: machines

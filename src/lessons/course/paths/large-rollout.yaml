@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A rollout across 60 nodes
 description: In a large cluster a rolling update comes in waves. See how large they are, how far a bad version gets, and why a DaemonSet takes so much longer.
 minutes: 5
@@ -7,7 +7,7 @@ parts: [controller-manager, scheduler, kubelet]
 learned:
   - Work out how many pods a rollout replaces at a time.
   - Say how much of an app a bad version takes down.
-cluster: { version: '1.36', controlPlanes: 0, workers: 60, zones: [zone-a, zone-b, zone-c], addons: false }
+cluster: { version: '1.36', controlPlanes: 0, workers: 60, zones: [zone-a, zone-b, zone-c], addons: false, knownImagesOnly: true }
 files:
   web.yaml: |
     apiVersion: apps/v1

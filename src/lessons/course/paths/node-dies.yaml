@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A node dies
 description: A computer that fails cannot announce it. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
 minutes: 5
@@ -7,7 +7,7 @@ parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
 learned:
   - Say how long requests fail after a node is lost, and when its pods are replaced.
   - Explain why the cluster waits before it gives up on a node.
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 stops:
   - name: Silence
     prepare:

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Why odd numbers
 description: Three members or five, but never four. Break etcd groups of each size and find out what the rule is really for.
 minutes: 4
@@ -7,7 +7,7 @@ parts: [etcd, apiserver, etcd]
 learned:
   - Work out how many members etcd can lose.
   - Explain why a fourth member does not help.
-cluster: { version: '1.36', etcdMembers: 4, workers: 1 }
+cluster: { version: '1.36', etcdMembers: 4, workers: 1, knownImagesOnly: true }
 stops:
   - name: One more, to be safe
     view: idea/quorum

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Where does my request go
 description: Follow requests from a user into a node, through its rules and across the pod network, and see which components they never meet.
 minutes: 3
@@ -7,7 +7,7 @@ parts: [services, kube-proxy, cni, containerd]
 learned:
   - Follow a request from a node’s port to a pod.
   - Name the components that a request never meets.
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 stops:
   - name: A node without the pod
     prepare:

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: A rollout without a lost request
 description: A rolling update replaces pods one by one. See what users notice of it, tune it, and then roll out a bad version.
 minutes: 6
@@ -7,7 +7,7 @@ parts: [controller-manager, kubelet, services, kube-proxy]
 learned:
   - Roll out a version without losing a request.
   - Say what a rollback brings back, and what it does not.
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: true }
 files:
   app.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 2
+revision: 3
 title: Upgrade a cluster
 description: You upgrade from 1.35 to 1.36, first the control plane and then the kubelets, one node at a time.
 minutes: 7
@@ -8,7 +8,7 @@ learned:
   - Upgrade one minor version at a time.
   - Upgrade the control plane, and then the kubelets.
   - Tell which version a node shows.
-cluster: { version: '1.35', workers: 2 }
+cluster: { version: '1.35', workers: 2, knownImagesOnly: true }
 stops:
   - name: One version at a time
     view: machines

@@ -1,5 +1,5 @@
 lesson: 2
-revision: 3
+revision: 4
 title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
 minutes: 8
@@ -7,7 +7,7 @@ parts: [scheduler, controller-manager, kubelet]
 learned:
   - Say what spreading over zones protects, and what it costs.
   - Explain why evictions slow down when many nodes fail.
-cluster: { version: '1.36', controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
+cluster: { version: '1.36', controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false, knownImagesOnly: true }
 files:
   apps.yaml: |
     apiVersion: apps/v1
