@@ -32,11 +32,12 @@ export function languageScripts(): Plugin {
     generateBundle() {
       const groups = phraseGroups();
       for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
-        const { catalogues, phrases } = translationOf(code);
+        const { catalogues, phrases, comma, spacing } = translationOf(code);
         const adding = (sentences: readonly string[]): string =>
           `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
         const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
-        const fields = `code:"${code}",script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
+        const typography = `comma:${JSON.stringify(comma)},spacing:${spacing}`;
+        const fields = `code:"${code}",${typography},script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
         this.emitFile({
           type: 'asset',
           fileName: `languages/${code}.js`,

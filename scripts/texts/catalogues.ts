@@ -1,4 +1,5 @@
 /** Reads the message catalogues in src/languages, and checks them against English. */
+import { chineseSpacing } from '../../src/words/chinese-spacing.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
@@ -7,6 +8,11 @@ import { type Catalogue, isGroup, signatureOf, type Translation } from '../../sr
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 
 type Catalogues = Readonly<Record<string, Catalogue>>;
+
+/** What a language does differently from those that are written in Latin letters. */
+const TYPOGRAPHY: Readonly<Record<string, Pick<Translation, 'comma' | 'spacing'>>> = {
+  zh: { comma: '、', spacing: chineseSpacing },
+};
 
 const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -27,7 +33,7 @@ export function translationOf(code: string): Translation {
     if (file.startsWith('phrases/')) Object.assign(phrases, content);
     else catalogues[file.slice(0, -'.json'.length)] = content;
   }
-  return { code, catalogues, phrases };
+  return { code, catalogues, phrases, ...TYPOGRAPHY[code] };
 }
 
 function readJson(file: string): Catalogue {

@@ -1,5 +1,6 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
 
+import { cellsIn, paragraphOf, sentencesIn } from '../words/writing.ts';
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
@@ -17,9 +18,9 @@ export const MOST_LETTERS = NARRATED_LETTERS + 25;
 
 /** With as many of the further sentences as there is room for. */
 export function sentenceOf({ lead, rest }: Situation): string {
-  const sentences = [lead, ...rest.split(/(?<=\.) (?=[A-Z])/)];
-  while (sentences.length > 1 && sentences.join(' ').length > MOST_LETTERS) sentences.pop();
-  return sentences.join(' ').trim();
+  const sentences = [lead, ...sentencesIn(rest)];
+  while (sentences.length > 1 && cellsIn(paragraphOf(sentences)) > MOST_LETTERS) sentences.pop();
+  return paragraphOf(sentences).trim();
 }
 
 /** A figure tells only of causes that an app has noticed. */

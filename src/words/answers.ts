@@ -1,10 +1,11 @@
 /** The sentences of an answer, and the choice of those that fit. They are loaded with the first answer. */
+import { withoutStop, paragraphOf, withStop} from './writing.ts';
 import english from '../languages/en/cluster/answers.json';
 import type { AnswerFact, AnswerFacts, Obstacle, RequestCause, Weight } from './answer-facts.ts';
 import { catalogue, type Translation } from './catalogue.ts';
-import { durationText } from './duration.ts';
+import { durationText, inUnit } from './duration.ts';
 import type { FindingFact } from './facts.ts';
-import { namesIn, selectKey, withoutStop } from './names.ts';
+import { namesIn, selectKey } from './names.ts';
 
 /** What the words need of a clause of src/model/protocol/answer.ts. */
 interface Sayable {
@@ -117,7 +118,7 @@ export function clauseWordsIn(translation: Translation, sayFinding: (fact: Findi
     if (fact.say === 'reason') {
       const facts = [fact.finding, ...(fact.evidence ? [fact.evidence] : [])];
       // Some end with a command, and another sentence follows here.
-      const reason = facts.map((one) => sayFinding(one).replace(/[^.”“»]$/, '$&.')).join(' ');
+      const reason = paragraphOf(facts.map(sayFinding).map((one) => (/[”“»]$/.test(one) ? one : withStop(one))));
       return isPassing ? phrases.passingReason(reason.replace(COMMON_START, (word) => word.toLowerCase())) : reason;
     }
     const clause = messages[fact.say](valuesOf(fact) as never);
@@ -135,7 +136,7 @@ const pluralOf = (kind: string): string => `${kind.replace(/(?<![aeiou])y$/, 'ie
 function timeText(ms: number): string {
   const unit = ms < 120_000 ? 1_000 : 60_000;
   const rounded = Math.max(1, Math.round(ms / unit)) * unit;
-  return rounded < 120_000 ? `${rounded / 1_000} s` : durationText(rounded);
+  return rounded < 120_000 ? inUnit(rounded / 1_000, 's') : durationText(rounded);
 }
 
 const wordsIn = (text: string): string[] => text.split(/\s+/).filter(Boolean);
@@ -143,7 +144,7 @@ const wordsIn = (text: string): string[] => text.split(/\s+/).filter(Boolean);
 function quoted(message: string): string {
   const words = wordsIn(withoutStop(message.replace(/^(error|Error from server( \(\w+\))?): /, '')));
   const text = words.slice(0, MOST_QUOTED_WORDS).join(' ');
-  return words.length > MOST_QUOTED_WORDS ? `${text}…` : /[?!]$/.test(text) ? text : `${text}.`;
+  return words.length > MOST_QUOTED_WORDS ? `${text}…` : withStop(text);
 }
 
 const WEIGHTS: Readonly<Record<Weight, number>> = {

@@ -16,6 +16,10 @@ export interface Translation {
   readonly phrases: Readonly<Record<string, string>>;
   /** In a page: the address from which it was loaded. */
   readonly script?: string;
+  /** Between the items of a list, if that is not a comma and a space. */
+  readonly comma?: string;
+  /** Formats a compiled message with `format`, in a language that has its own rules for the spaces around values. */
+  readonly spacing?: (message: unknown, format: (message: unknown) => string) => string;
 }
 
 /** A translation's script has run before any other of the page, and has left it here. */
@@ -58,7 +62,7 @@ export type Messages<English> = {
 export function catalogue<English extends Catalogue>(
   name: string,
   english: English,
-  { code, catalogues }: Translation = PAGE_TRANSLATION,
+  { code, catalogues, spacing }: Translation = PAGE_TRANSLATION,
 ): Messages<English> {
   const group = (source: Catalogue, translated: Catalogue | undefined): object => {
     const messages: Record<string, unknown> = {};
@@ -70,7 +74,7 @@ export function catalogue<English extends Catalogue>(
       const message = (other || own) as string;
       if (isGroup(own)) messages[key] = group(own, other as Catalogue | undefined);
       else if (end < 0) messages[key] = compile(message);
-      else messages[key.slice(0, end)] = formatter(key, message, other ? code : 'en');
+      else messages[key.slice(0, end)] = other ? formatter(key, message, code, spacing) : formatter(key, message, 'en');
     }
     return messages;
   };
@@ -88,7 +92,7 @@ export function signatureOf(key: string): { name: string; values?: string[]; isB
 }
 
 /** A page has thousands of messages and uses few, so each is prepared on first use. */
-function formatter(key: string, message: string, code: string): (...given: Record<string, Value>[]) => unknown {
+function formatter(key: string, message: string, code: string, spacing?: Translation['spacing']): (...given: Record<string, Value>[]) => unknown {
   let prepared: (ReturnType<typeof signatureOf> & { readonly compiled: ReturnType<typeof compile> }) | undefined;
   return (...given) => {
     prepared ??= { ...signatureOf(key), compiled: compile(message) };
@@ -96,7 +100,9 @@ function formatter(key: string, message: string, code: string): (...given: Recor
     const named = Object.fromEntries(
       values.map((value, index) => [value, (isByName ? given[0]?.[value] : given[index]) ?? undefined]),
     );
-    return format(compiled, code, named as Record<string, Value>, { formatters: FORMATTERS });
+    const fill = (parts: unknown): string =>
+      format(parts as typeof compiled, code, named as Record<string, Value>, { formatters: FORMATTERS }) as string;
+    return spacing ? spacing(compiled, fill) : fill(compiled);
   };
 }
 

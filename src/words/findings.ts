@@ -1,10 +1,10 @@
 /** The sentences of a diagnosis. They are loaded with it, so a page that shows none does without them. */
+import { withoutStop } from './writing.ts';
 import english from '../languages/en/cluster/causes.json';
 import { blindnessOf } from './blindness.ts';
 import { catalogue, type Translation } from './catalogue.ts';
 import { durationText } from './duration.ts';
 import type { CauseFacts, Fact, FindingFact } from './facts.ts';
-import { withoutStop } from './names.ts';
 
 export interface FindingWords {
   sentence(fact: FindingFact): string;
@@ -17,16 +17,17 @@ type Messages = { readonly [Key in keyof CauseFacts]: (fact: CauseFacts[Key]) =>
 /** `say` has the sentences of all other facts. */
 export function findingWordsIn(translation: Translation, say: (fact: Fact) => string): FindingWords {
   const text = catalogue('cluster/causes', english, translation);
+  const comma = translation.comma ?? ', ';
   const messages: Messages = {
     ...text,
     'fits-nowhere': ({ app, refusals, ...rest }) => {
       const reasons = refusals.map(({ nodes, because, other = '' }) =>
         because === 'other' ? `${nodes} ${withoutStop(other)}` : text.refusals[because]({ nodes }),
       );
-      return text['fits-nowhere']({ app, ...rest, reasons: reasons.join(', ') || undefined });
+      return text['fits-nowhere']({ app, ...rest, reasons: reasons.join(comma) || undefined });
     },
     'quorum-lost': ({ machines, ...counts }) =>
-      text['quorum-lost']({ ...counts, machines: machines.join(', '), count: machines.length }),
+      text['quorum-lost']({ ...counts, machines: machines.join(comma), count: machines.length }),
     'autoscaler-blind': ({ autoscaler, conditions }) => {
       const because = blindnessOf(conditions);
       const why = because ? say({ say: 'autoscaler-cannot', because }) : (conditions[0]?.message ?? '');

@@ -1,7 +1,7 @@
 import english from '../languages/en/cluster/names.json';
 import { catalogue, type Translation } from './catalogue.ts';
 import type { Speaker } from './facts.ts';
-import { span } from './span.ts';
+import { spanText } from './duration.ts';
 
 /**
  * A name in the forms that a sentence may need: `Who` begins a sentence, `whoObject` is a direct object, and `whoTo` and
@@ -26,14 +26,15 @@ export interface Names {
 export function namesIn(translation: Translation): Names {
   const text = catalogue('cluster/names', english, translation);
   const components: Readonly<Record<string, string>> = text.components;
+  const comma = translation.comma ?? ', ';
   const decimal = (value: number | string): string =>
     `${value}`.replace('.', () => (1.5).toLocaleString(translation.code).charAt(1));
 
   function list(names: readonly string[], most = 3): string {
     if (names.length > most)
-      return text.andMore({ first: names.slice(0, most - 1).join(', '), count: names.length - most + 1 });
+      return text.andMore({ first: names.slice(0, most - 1).join(comma), count: names.length - most + 1 });
     const last = names.at(-1) ?? '';
-    return names.length < 2 ? last : text.and({ first: names.slice(0, -1).join(', '), last });
+    return names.length < 2 ? last : text.and({ first: names.slice(0, -1).join(comma), last });
   }
 
   function nameOf(speaker: Speaker, withMachine: boolean): string {
@@ -73,18 +74,15 @@ export function namesIn(translation: Translation): Names {
     const isController = actor.endsWith('-controller');
     if (actor === 'kubelet' || !(isController || actor in components || actor.startsWith('operator:'))) return actor;
     const [first = '', ...noun] = nameOf(actor, false).split(' ');
-    const hasArticle = noun.length > 0 && first === first.toLowerCase();
+    const hasArticle = noun.length > 0 && /^\p{Ll}+$/u.test(first);
     return hasArticle ? noun.join(' ').replace(/^./, (letter) => letter.toUpperCase()) : [first, ...noun].join(' ');
   }
 
-  return { forms, title, list, decimal, duration: (ms) => decimal(span(ms)) };
+  return { forms, title, list, decimal, duration: (ms) => decimal(spanText(ms as number)) };
 }
 
 /** The keys of an ICU `select` cannot contain a hyphen. */
 export const selectKey = (value: string): string => value.replaceAll('-', '_');
-
-/** What Kubernetes says, without its full stop: the sentence around it has its own. */
-export const withoutStop = (message: string): string => message.replace(/[.\s]+$/, '');
 
 /** The kind that kubectl says the cluster does not serve. */
 export const unknownKindIn = (message: string): string | undefined => /no matches for kind "(\w+)"/.exec(message)?.[1];

@@ -1,3 +1,4 @@
+import { paragraphOf } from './writing.ts';
 import english from '../languages/en/cluster/facts.json';
 import { catalogue, type Translation } from './catalogue.ts';
 import type { Facts, FaultName, FaultValues, Kept, MilestoneFacts } from './facts.ts';
@@ -52,7 +53,7 @@ export function sentencesIn(
       text['fault-planned']({ seconds: names.decimal(inMs / 1000), broken: broken(fault) }),
     'fault-called-off': ({ fault }) => text['fault-called-off']({ broken: broken(fault) }),
     'fault-begun': ({ fault }) => broken(fault),
-    'fault-explained': ({ fault }) => `${broken(fault)} ${wordsOf(fault).expect}`,
+    'fault-explained': ({ fault }) => paragraphOf([broken(fault), wordsOf(fault).expect]),
     'fault-healed': ({ fault, comesBack, but }) =>
       text['fault-healed']({ but, broken: broken(fault), healed: wordsOf(fault).healed?.(fault, comesBack) ?? '' }),
 

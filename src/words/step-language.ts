@@ -1,3 +1,4 @@
+import { paragraphOf } from './writing.ts';
 import englishHealth from '../languages/en/cluster/health.json';
 import type { BeatFact } from './beat-facts.ts';
 import { catalogue, type Translation } from './catalogue.ts';
@@ -28,7 +29,7 @@ export function languageWith(translation: Translation, factWords: () => FactWord
       return sayWith<Omit<Facts, keyof MilestoneFacts>, string>(sentences, fact as never, names);
     // A milestone is a step of a story as well, and has the same words there.
     const { lead, rest } = step({ ...fact, more: 0 } as BeatFact);
-    return `${lead} ${rest}`.trim();
+    return paragraphOf([lead, rest]);
   };
   const step = stepsIn(translation, names, { faults, sentence });
   return {

@@ -1,3 +1,4 @@
+import { clausesIn, paragraphOf } from './writing.ts';
 import english from '../languages/en/cluster/steps.json';
 import type { BeatFact, BeatFacts, Obstacle } from './beat-facts.ts';
 import { blindnessOf } from './blindness.ts';
@@ -134,7 +135,7 @@ export function stepsIn(
     'outside-told': ({ fact }) => {
       const whole = sentence(fact);
       // Its first clause names what is back.
-      return { about: selectKey(fact.say), sentence: whole, summary: whole.replace(/[.:](\s.*)?$/s, '') };
+      return { about: selectKey(fact.say), sentence: whole, summary: clausesIn(whole)[0]?.replace(/[.:。：]$/, '') ?? '' };
     },
     'message-told': ({ fact }) => ({ sentence: sentence(fact) }),
 
@@ -183,8 +184,8 @@ export function stepsIn(
       const all = { ...values, ...extra } as never;
       const { more = 0 } = fact as { more?: number };
       const said = steps[fact.say].text(all);
-      const [lead = '', ...rest] = (more > 0 ? text.likewise({ text: said, more }) : said).split(/(?<=[.:]) /);
-      return { title: steps[fact.say].title(all), lead, rest: rest.join(' ') };
+      const [lead = '', ...rest] = clausesIn(more > 0 ? text.likewise({ text: said, more }) : said);
+      return { title: steps[fact.say].title(all), lead, rest: paragraphOf(rest) };
     };
     return sayWith<BeatFacts, BeatText>({ [fact.say]: say } as never, fact, names);
   };

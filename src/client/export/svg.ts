@@ -1,4 +1,5 @@
 /** A scene as an SVG file that needs nothing beside it. Works in a page, in a worker and in Node. */
+import { paragraphOf, withStop } from '../../words/writing.ts';
 import { type Caption, captionOf, withCaption } from '../../scene/kit/caption.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { type SvgOptions, sceneToSvg } from '../../scene/kit/svg.ts';
@@ -28,7 +29,5 @@ const MOST_DESCRIBED = 40;
 function descriptionOf({ boxes }: Scene, caption: Caption | string | undefined): string {
   const said = caption === undefined ? [] : captionOf(caption).lines.map(({ text }) => text);
   const names = boxes.flatMap(({ label, action }) => (label === undefined || action !== undefined ? [] : label));
-  return [...said, ...[...new Set(names)].slice(0, MOST_DESCRIBED)]
-    .map((sentence) => (/[.!?…]$/.test(sentence) ? sentence : `${sentence}.`))
-    .join(' ');
+  return paragraphOf([...said, ...[...new Set(names)].slice(0, MOST_DESCRIBED)].map(withStop));
 }

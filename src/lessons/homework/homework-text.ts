@@ -1,3 +1,4 @@
+import { withStop } from '../../words/writing.ts';
 import english from '../../languages/en/homework.json' with { type: 'json' };
 import { catalogue } from '../../words/catalogue.ts';
 import type { Doubt, WrongWork } from '../format/calls.ts';
@@ -31,7 +32,7 @@ function textOfWork(work: WrongWork): string {
 export function numberedHeadingAt(lesson: Lesson, index: number): string | undefined {
   const name = lesson.stops[index]?.name ?? '';
   const item = itemsOf(lesson).find(({ stop }) => stop === index);
-  const asked = `${item?.text.replaceAll('`', '')}.`;
-  const isRepeated = asked.startsWith(name.endsWith('…') ? name.slice(0, -1) : `${name}.`);
+  const asked = withStop(item?.text.replaceAll('`', '') ?? '');
+  const isRepeated = asked.startsWith(name.endsWith('…') ? name.slice(0, -1) : withStop(name));
   return item && isRepeated ? TEXT.items[item.kind](String(index + 1)) : undefined;
 }

@@ -2,6 +2,7 @@
  * How large a figure is. It follows from the text alone, without a YAML parser, so that the small script in a page can
  * reserve the room before anything else has loaded.
  */
+import { cellsIn } from '../../words/writing.ts';
 import { panelRowsOf } from './panel.ts';
 
 /** A figure is drawn for one of two widths. Its player chooses by the room that it has. */
@@ -129,7 +130,7 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     text.replace(COMMENT, '').match(/- say:.*/g) ?? [],
   ].flat();
   const letters =
-    measured?.letters ?? Math.max(NARRATED_LETTERS, ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length));
+    measured?.letters ?? Math.max(NARRATED_LETTERS, ...captions.map((one) => cellsIn(one.trim().replace(/\s+/g, ' '))));
   const captionHeight = letters && captionHeightFor(letters, layout);
   const runs = has('run') || has('until');
   const rows = (

@@ -1,4 +1,5 @@
 /** Divides an answer into a headline and the rest. */
+import { wordCount } from '../../words/writing.ts';
 import type { AnswerLine } from './what-is-said.ts';
 
 /** So many words fill two lines of a slide's headline. */
@@ -12,7 +13,7 @@ export interface DividedAnswer {
 }
 
 const lengthOf = (lines: readonly AnswerLine[]): number =>
-  lines.reduce((sum, { text }) => sum + text.split(/\s+/).length, 0);
+  lines.reduce((sum, { text }) => sum + wordCount(text), 0);
 
 /** The weightiest clause leads, together with the next decisive ones if they fit. Both parts keep the order of time. */
 export function divided(lines: readonly AnswerLine[]): DividedAnswer {

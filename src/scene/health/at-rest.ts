@@ -1,4 +1,5 @@
 /** The most important thing that is true of a cluster now: its first finding, in two or three sentences. */
+import { cellsIn, paragraphOf, withStop} from '../../words/writing.ts';
 import type { HealthLine } from '../../model/cluster.ts';
 import { type Diagnosis, type Finding, isOfUsers } from '../../model/protocol/diagnosis.ts';
 import { say } from '../../words/index.ts';
@@ -44,25 +45,23 @@ export const calmOf = (diagnosis: Diagnosis): Situation => wordsOfVerdict(calmIn
 export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST_LETTERS }: Room = {}): Situation {
   const brief = briefOf(finding);
   const cause = causeOf(finding);
-  const symptom = brief === undefined ? '' : stopped(brief);
-  const causeLeads = !finding.symptoms.some(isOfUsers) && cause.length <= MOST_LEADING_LETTERS;
+  const symptom = brief === undefined ? '' : withStop(brief);
+  const causeLeads = !finding.symptoms.some(isOfUsers) && cellsIn(cause) <= MOST_LEADING_LETTERS;
   const [lead = '', ...said] = (causeLeads ? [cause, symptom] : [symptom, cause]).filter(Boolean);
-  const fits = (more: string): boolean => [lead, ...said, more, outlook].join(' ').length <= mostLetters;
+  const fits = (more: string): boolean => cellsIn([lead, ...said, more, outlook].join(' ')) <= mostLetters;
   const link = linkOf(finding);
   if (fits(link)) said.unshift(link);
   for (const detail of detailsOf(finding)) if (fits(detail)) said.push(detail);
-  return { lead, rest: [...said, outlook].filter(Boolean).join(' ') };
+  return { lead, rest: paragraphOf([...said, outlook]) };
 }
 
 /** What a short form may say of a finding, the most important first. */
 export function sentencesOf(finding: Finding, outlook: string): string[] {
   const brief = briefOf(finding);
-  return [...new Set([causeOf(finding), brief && stopped(brief), outlook])].filter((one): one is string =>
+  return [...new Set([causeOf(finding), brief && withStop(brief), outlook])].filter((one): one is string =>
     Boolean(one),
   );
 }
 
 const withoutRepeat = (brief: string, whole: string): Situation =>
-  whole.startsWith(brief) ? { lead: whole, rest: '' } : { lead: stopped(brief), rest: whole };
-
-const stopped = (text: string): string => text.replace(/[^.]$/, '$&.');
+  whole.startsWith(brief) ? { lead: whole, rest: '' } : { lead: withStop(brief), rest: whole };

@@ -1,3 +1,4 @@
+import { wordCount } from '../../words/writing.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';
 
@@ -17,6 +18,6 @@ export function say(session: Session, text: string): void {
   session.said.setState({ text });
   notice.timer = setTimeout(
     () => session.said.setState({ text: undefined }),
-    FOUND_MS + WORD_MS * text.split(' ').length,
+    FOUND_MS + WORD_MS * wordCount(text),
   );
 }

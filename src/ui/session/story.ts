@@ -1,3 +1,4 @@
+import { wordCount } from '../../words/writing.ts';
 import { prefersReducedMotion } from '../../client/client.ts';
 import type { StoryEvent } from '../../model/channel/source.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
@@ -80,7 +81,7 @@ const READING: Readonly<Record<Pace, { readonly onceMs: number; readonly wordMs:
 /** How long something that comes and goes has to stand to be read. */
 export function readingMs(text: string, pace: Pace = preferences.getState().pace): number {
   const { onceMs, wordMs } = READING[pace];
-  return onceMs + wordMs * (text.match(/\S+/g)?.length ?? 0);
+  return onceMs + wordMs * wordCount(text);
 }
 
 function standsMs({ fact, laterMs, meanwhile }: Beat): number {

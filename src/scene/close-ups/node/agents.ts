@@ -1,4 +1,5 @@
 /** The API server above a node, and the three processes on the node that do its work. */
+import { listed } from '../../../words/lists.ts';
 import { hostOf } from '../../../model/machines/address.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
@@ -37,7 +38,7 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
   const stopped = Object.entries(TEXT.parts).flatMap(([part, name]) =>
     foremost(replicasOf(state, part))?.running === false ? name : [],
   );
-  const trouble = stopped.length > 0 && TEXT.stopped(stopped.join(', '));
+  const trouble = stopped.length > 0 && TEXT.stopped(listed(stopped));
   const heading = [
     icon('apiserver', ink),
     title(SCENE.apiServer.title, 14, ink),

@@ -1,4 +1,5 @@
 /** Cards are made of blocks. A block knows the size that it needs, and draws itself into the area that it gets. */
+import { unbreakable } from '../../../words/writing.ts';
 import { INK, SOFT } from '../../kit/colours.ts';
 import { ground } from '../../kit/drawing/boxes.ts';
 import { type Type, textWidth } from '../../kit/drawing/measure.ts';
@@ -110,11 +111,10 @@ export function boxesOf(behaviour: Behaviour, block: Block, area: Rect): Box[] {
   return [{ layer: 'item', ...behaviour, ...area, marks }, ...inner];
 }
 
-/** Breaks at spaces, and within a long word after its punctuation, or anywhere as a last resort. */
+/** Breaks between words, and within a long word after its punctuation, or anywhere as a last resort. */
 export function linesOf(words: string, type: Type, widest: number): string[] {
   const fits = (piece: string): boolean => textWidth(piece.trimEnd(), type) <= widest;
-  const pieces = words
-    .split(/(?<= )/)
+  const pieces = unbreakable(words)
     .flatMap((word) => (fits(word) ? word : word.split(/(?<=[-._/])/)))
     .flatMap((piece) => (fits(piece) ? piece : [...piece]));
   const lines: string[] = [];

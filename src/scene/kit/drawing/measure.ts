@@ -1,5 +1,7 @@
 /** Measures text without a browser, so that a scene is the same in the page and in Node. */
 
+import { unbreakable } from '../../../words/writing.ts';
+
 export interface Type {
   readonly size: number;
   readonly isBold?: boolean;
@@ -17,6 +19,7 @@ const [regular, bold] = [REGULAR, BOLD].map((list) => list.split(',').map(Number
 export const MONO_SPACING = -0.02;
 const MONO = 60 + 100 * MONO_SPACING;
 
+/** Characters beyond the Latin alphabet, such as Chinese ones, are one em wide in either font. */
 export function textWidth(text: string, { size, isBold, isMono }: Type): number {
   const widths = isBold ? bold : regular;
   let sum = 0;
@@ -43,7 +46,7 @@ export function shorten(text: string, type: Type, width: number, isName = false)
     return `${text.slice(0, before)}-…${tail}`;
   const most = Math.min(text.length - tail.length - 1, Math.floor(width / (type.size * 0.25)));
   for (let kept = most; kept >= (isName ? 3 : 1); kept--) {
-    const shorter = `${text.slice(0, kept).trimEnd()}…${tail}`;
+    const shorter = `${text.slice(0, kept).replace(/[\s\ud800-\udbff]+$/, '')}…${tail}`;
     if (fits(shorter)) return shorter;
   }
   const word = tail.slice(1);
@@ -56,11 +59,11 @@ export function shorten(text: string, type: Type, width: number, isName = false)
 /** Breaks a sentence into at most `most` lines; the last one is shortened if the rest does not fit. */
 export function wrap(text: string, type: Type, width: number, most: number): string[] {
   const lines: string[] = [];
-  for (const word of text.split(/\s+/)) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && (lines.length >= most || textWidth(longer, type) <= width))
+  for (const piece of unbreakable(text.replace(/\s+/g, ' '))) {
+    const longer = `${lines.at(-1)}${piece}`;
+    if (lines.length > 0 && (lines.length >= most || textWidth(longer.trimEnd(), type) <= width))
       lines[lines.length - 1] = longer;
-    else lines.push(word);
+    else lines.push(piece);
   }
-  return lines.slice(0, Math.max(0, most)).map((line) => shorten(line, type, width));
+  return lines.slice(0, Math.max(0, most)).map((line) => shorten(line.trimEnd(), type, width));
 }

@@ -1,5 +1,6 @@
 /** What all components share: a card with a tile and a name, and a switch. */
 
+import { unbreakable } from '../../../words/writing.ts';
 import { type ArchitecturePart, CHOSEN_PART } from '../../../model/architecture.ts';
 import {
   ACTING_SURFACE,
@@ -106,10 +107,10 @@ export function tileShape(area: Rect, hero: Pick<Hero, 'part' | 'mood'>): Drawin
   ];
 }
 
-/** A name breaks after a hyphen or at a space, and its last line takes all that is left. */
+/** A name breaks after a hyphen or between words, and its last line takes all that is left. */
 function linesOf(name: string, size: number, width: number, most: number): string[] {
   const lines: string[] = [];
-  for (const piece of name.split(/(?<=[- ])/)) {
+  for (const piece of name.split(/(?<=-)/).flatMap(unbreakable)) {
     const longer = `${lines.at(-1)}${piece}`;
     const fits = lines.length >= most || textWidth(longer.trim(), { size, isBold: true }) <= width;
     if (lines.length > 0 && fits) lines[lines.length - 1] = longer;

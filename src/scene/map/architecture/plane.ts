@@ -1,5 +1,6 @@
 /** The control plane: the API server, its clients above it, and etcd below it. */
 
+import { listed } from '../../../words/lists.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, ON_BRAND, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
 import { controllerTitle } from '../../kit/controllers.ts';
@@ -76,7 +77,7 @@ function addClient(map: MapSheet, plane: PlaneLayout, part: Client, card: Card):
     wordsShape(hero, card, isManager ? '' : trouble || usual),
     isManager && controllersShape(map, plane, hero, trouble),
   ];
-  const job = isManager ? WORDS.controllers(Object.values(CONTROLLERS).join(', ')) : usual;
+  const job = isManager ? WORDS.controllers(listed(Object.values(CONTROLLERS))) : usual;
   addCard(map.sheet, hero, card.area, content, [replicasText(map, hero), job]);
   addQuietSwitch(map.sheet, hero, cornerOf(card.area));
 }
@@ -142,7 +143,7 @@ function addEtcd(map: MapSheet, { area, name, nameSize, job, members: places, ma
   });
   const said = majority.words || (hero.mood === 'stopped' ? WORDS.stopped : '');
   const style = { width: room.width, align: 'start', colour: majority.isLost ? BAD : SOFT, isName: true } as const;
-  const lines = room.height > LINE ? said.split(/(?<=,) /) : [said];
+  const lines = room.height > LINE ? said.split(/(?<=,) |(?<=，)/) : [said];
   const content = [
     text(leftOf(name), PROGRAMS.etcd, { ...style, ...name, size: nameSize, isBold: true, colour: lookOf(hero).ink }),
     noteText(leftOf(job), { words: WORDS.stores, colour: SOFT }, job.width),

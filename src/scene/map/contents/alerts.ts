@@ -1,5 +1,6 @@
 /** What is broken, and would not be seen otherwise. */
 
+import { listed } from '../../../words/lists.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import type { ActiveFault } from '../../../model/state/faults.ts';
@@ -48,7 +49,7 @@ export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean
   down.sort((one, other) => Number(other === 'etcd') - Number(one === 'etcd'));
   const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
     id: `outage/${components[0]}`,
-    words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,
+    words: `${listed(components.map((one) => COMPONENT_NAMES[one]))}: ${why}`,
   }));
   return [...outages, ...faults];
 }

@@ -155,7 +155,7 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   const wrapped = isTooLong && linesIn(room) > 1 ? wrap(state.words, style, room.width, 2) : [];
   // A state that needs both lines says more than the name would.
   const parts =
-    state && wrapped.join(' ') === state.words
+    state && wrapped.join('').replaceAll(' ', '') === state.words.replaceAll(' ', '')
       ? wrapped.map((words) => ({ ...state, words, short: words }))
       : state && linesIn(room) > 1
         ? inTwoLines(state, room)

@@ -6,7 +6,7 @@ import { ACTIONS } from './actions.ts';
 export function listenToKeys(session: Session, target: Document): () => void {
   const isTyping = watchTyping();
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.isComposing) return;
+    if (event.defaultPrevented) return;
     // Where it was pressed: of the editor, which keeps its inside to itself, the event's target is only the outside.
     const [place = null] = event.composedPath();
     if (event.key !== 'Escape' && isWriting(place)) return;

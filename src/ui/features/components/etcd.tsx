@@ -1,3 +1,4 @@
+import { inUnit } from '../../../words/duration.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
@@ -33,7 +34,7 @@ export function Etcd({ process }: { readonly process: RunningComponent<'etcd'> }
             [TEXT.term, spaced(view.term)],
             !isAlone && [T.leader, view.leader || T.nobody],
             !isAlone && [T.vote, view.vote || T.nobody],
-            [T.fsync, `${view.fsyncMs} ms`],
+            [T.fsync, inUnit(view.fsyncMs, 'ms')],
             view.waitingProposals > 0 && [T.waiting, spaced(view.waitingProposals)],
           ]}
         />

@@ -1,3 +1,4 @@
+import { withStop } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { groupsOf } from '../../../own-app/report/groups.ts';
@@ -40,7 +41,7 @@ function Line({
   const played = rows.filter(({ failure }) => failure.kind === topic);
   const tone = played.length < survey.failures.filter(({ kind }) => kind === topic).length ? 'pending' : answer.tone;
   const worst = played.find(({ failure }) => failure === shownBy);
-  const sentence = <Prose>{`${tone === 'pending' && worst ? PAGE.partial(lead) : lead}.`}</Prose>;
+  const sentence = <Prose>{withStop(tone === 'pending' && worst ? PAGE.partial(lead) : lead)}</Prose>;
   return (
     <div data-tone={tone}>
       <dt>

@@ -1,3 +1,4 @@
+import { paragraphOf } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { Survey } from '../../../model/drill/survey.ts';
 import type { Finding } from '../../../own-app/report/findings.ts';
@@ -57,7 +58,7 @@ function Card({ finding, survey }: { readonly finding: Finding; readonly survey:
         <summary>
           <Prose>{cost}</Prose>
         </summary>
-        <ProseList items={[why.join(' '), advice, effect?.text ?? '', inChart].filter(Boolean)} />
+        <ProseList items={[paragraphOf(why), advice, effect?.text ?? '', inChart].filter(Boolean)} />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard. */}
         {fix && <pre tabIndex={0}>{patchOf(fix.changes)}</pre>}
       </details>

@@ -1,3 +1,4 @@
+import { paragraphOf } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { type DrillRow, isQuiet } from '../../../model/drill/rows.ts';
@@ -54,7 +55,7 @@ function Row({ row, report: { survey }, say }: RowsProps & { readonly row: Drill
           <Prose>{cost}</Prose>
         </b>
         <p>
-          <Prose>{[...facts, why].join(' ')}</Prose>
+          <Prose>{paragraphOf([...facts, why])}</Prose>
         </p>
       </td>
       <td>

@@ -1,3 +1,4 @@
+import { paragraphOf, withStop } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillRow } from '../../../model/drill/rows.ts';
 import type { Survey } from '../../../model/drill/survey.ts';
@@ -26,7 +27,7 @@ export function Watch({ row, survey, label }: WatchProps): ReactNode {
       className={styles.link}
       title={PAGE.watchOf(failure)}
       aria-label={label ? undefined : PAGE.watchOf(failure)}
-      onClick={() => void watch(session, row, failure, plain([`${words.cost}.`, ...words.facts].join(' ')))}
+      onClick={() => void watch(session, row, failure, plain(paragraphOf([withStop(words.cost), ...words.facts])))}
     >
       {label ?? PAGE.watch}
     </button>

@@ -1,3 +1,4 @@
+import { listed } from '../../../words/lists.ts';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { faultWords } from '../../../words/index.ts';
@@ -47,7 +48,7 @@ export default function DrawingBar() {
             onClick={() => drawingStore(session).setState({ side: one })}
           >
             <b>{one === 'a' ? TEXT.sideA : TEXT.sideB}</b>
-            <span className={styles.names}>{spokenSide(form[one]).join(', ') || TEXT.emptySide[one]}</span>
+            <span className={styles.names}>{listed(spokenSide(form[one])) || TEXT.emptySide[one]}</span>
           </button>
         ))}
         <span className={styles.end}>

@@ -1,3 +1,4 @@
+import { inUnit } from '../../../words/duration.ts';
 import type { Cause, CauseEnd } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { say } from '../../../words/index.ts';
@@ -123,9 +124,9 @@ export function folded<T>(lines: readonly T[]): { near: readonly T[]; hidden: nu
 export function offsetText(ms: number): string {
   if (ms < 0) return `−${offsetText(-ms).slice(1)}`;
   if (ms < 1) return '+0';
-  if (ms < 1000) return `+${Math.round(ms)} ms`;
+  if (ms < 1000) return `+${inUnit(Math.round(ms), 'ms')}`;
   const tenths = Math.round(ms / 100);
-  if (tenths < 600) return `+${(tenths / 10).toFixed(1)} s`;
+  if (tenths < 600) return `+${inUnit((tenths / 10).toFixed(1), 's')}`;
   const seconds = ((tenths % 600) / 10).toFixed(1).padStart(4, '0');
   const minutes = Math.floor(tenths / 600);
   if (minutes < 60) return `+${minutes}:${seconds}`;

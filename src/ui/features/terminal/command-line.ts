@@ -28,7 +28,7 @@ export class CommandLine {
     Tab: () => void this.complete(),
     '^a': () => this.set('', this.input.value),
     '^c': () => this.send('\x03'),
-    '^d': () => (this.input.value === '' ? type(this.session, '\x04') : this.set(this.before, this.after.slice(1))),
+    '^d': () => (this.input.value === '' ? type(this.session, '\x04') : this.set(this.before, this.after.replace(/^./u, ''))),
     '^e': () => this.set(this.input.value),
     '^k': () => this.set(this.before),
     '^l': () => this.screen.xterm.clear(),
@@ -124,14 +124,14 @@ export class CommandLine {
   }
 
   private press(event: KeyboardEvent): void {
-    const { key, ctrlKey, shiftKey, altKey, isComposing } = event;
+    const { key, ctrlKey, shiftKey, altKey } = event;
     const isLeaving = key === 'Tab' && (shiftKey || this.input.value === '' || this.lastKey === 'Escape');
     const action = this.keys[ctrlKey ? `^${key}` : key];
     this.lastKey = key;
     this.note = '';
     if (this.input.value === '' && (key === 'ArrowLeft' || key === 'ArrowRight'))
       this.screen.pan(key === 'ArrowLeft' ? -1 : 1);
-    if (action === undefined || isLeaving || isComposing || altKey) return;
+    if (action === undefined || isLeaving || altKey) return;
     event.preventDefault();
     action();
   }

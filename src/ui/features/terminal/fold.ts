@@ -1,5 +1,7 @@
 /** How output is fitted to a screen that is narrower than its lines. */
 
+import { cellsIn, unbreakable } from '../../../words/writing.ts';
+
 /** A table that is wider still wraps. */
 const WIDEST_TABLE = 240;
 
@@ -13,7 +15,7 @@ const hasColumns = (line: string): boolean => /\S {3,}\S/.test(line) && !line.in
 /** Helm sets its columns apart with tabs, which take more room than they seem to. */
 const withoutTabs = (line: string): string =>
   line.includes('\t') && !line.includes('\x1b')
-    ? line.split('\t').reduce((before, cell) => before + ' '.repeat(8 - (before.length % 8)) + cell)
+    ? line.split('\t').reduce((before, cell) => before + ' '.repeat(8 - (cellsIn(before) % 8)) + cell)
     : line;
 
 /** Where the last column begins, if it is a sentence, as an event's message is. That must not be out of sight. */
@@ -31,7 +33,7 @@ function labelsIn(line: string): number | undefined {
 
 /** The columns that the tables in a text need, so that none of their rows wraps. */
 export function tableWidth(text: string): number {
-  const widthOf = (line: string): number => (hasColumns(line) ? (messageIn(line) ?? line.length + 1) : 0);
+  const widthOf = (line: string): number => (hasColumns(line) ? (messageIn(line) ?? cellsIn(line) + 1) : 0);
   return Math.min(
     WIDEST_TABLE,
     text
@@ -65,7 +67,7 @@ function squeezedTable(table: string, columns: number): string {
 /** Breaks long lines between their words. The columns of a table stay in one row, and are reached by scrolling sideways. */
 export function folded(printed: string, columns: number): string {
   const line = withoutTabs(printed);
-  if (line.length <= columns || line.includes('\x1b')) return line;
+  if (cellsIn(line) <= columns || line.includes('\x1b')) return line;
   if (!hasColumns(line)) return rowsOf(line, columns).join('\n');
   const from = messageIn(line) ?? labelsIn(line);
   if (from === undefined) return line;
@@ -75,20 +77,41 @@ export function folded(printed: string, columns: number): string {
   return head + rowsOf(line.slice(from), Math.max(1, columns - indent)).join(lineBreak);
 }
 
-function rowsOf(text: string, columns: number): string[] {
+/** Breaks a text between its words, and a long word wherever a row is full. */
+export function rowsOf(text: string, columns: number): string[] {
   const rows: string[] = [];
-  let from = 0;
-  while (text.length - from > columns) {
-    const space = text.slice(from, from + columns + 1).lastIndexOf(' ');
-    const isAtSpace = space > columns / 4;
-    rows.push(text.slice(from, from + (isAtSpace ? space : columns)));
-    from += isAtSpace ? space + 1 : columns;
+  let rest = text;
+  for (let full = startOf(rest, columns); full !== rest; full = startOf(rest, columns)) {
+    // The character after a full row decides whether that row ends between two words.
+    const words = unbreakable(rest.slice(0, full.length + 1));
+    const whole = rest[full.length] === ' ' ? `${full} ` : words.slice(0, -1).join('');
+    const row = whole.replace(/ $/, '');
+    const isBetweenWords = cellsIn(row) > columns / 4;
+    rows.push(isBetweenWords ? row : full);
+    rest = rest.slice((isBetweenWords ? whole : full).length);
   }
-  return [...rows, text.slice(from)];
+  return rest === '' && rows.length > 0 ? rows : [...rows, rest];
+}
+
+/** As much of a text as fits into so many cells, and at least one character. */
+export function startOf(text: string, cells: number): string {
+  let start = '';
+  let left = cells;
+  for (const character of text) {
+    left -= cellsIn(character);
+    if (left < 0 && start !== '') break;
+    start += character;
+  }
+  return start;
 }
 
 /** Breaks what is being typed wherever a row is full. Its first row has `used` columns in use already. */
 export function broken(text: string, used: number, columns: number): string {
-  let column = used;
-  return text.replace(/./gsu, (letter) => (++column % columns === 0 ? `${letter}\n` : letter));
+  let column = used % columns;
+  return text.replace(/./gsu, (character) => {
+    const cells = cellsIn(character);
+    const isTooWide = column + cells > columns;
+    column = ((isTooWide ? 0 : column) + cells) % columns;
+    return `${isTooWide ? '\n' : ''}${character}${column === 0 ? '\n' : ''}`;
+  });
 }

@@ -1,9 +1,10 @@
+import { cellsIn } from '../../../words/writing.ts';
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../kit/colours.ts';
-import { broken, squeezed, tableWidth } from './fold.ts';
+import { broken, rowsOf, squeezed, startOf, tableWidth } from './fold.ts';
 import { FAINT, painted, plain, RESET, TYPED, themeIn } from './paint.ts';
 import { openStrictly } from './strict-styles.ts';
 import { terminalsStore } from './terminals.ts';
@@ -25,6 +26,8 @@ const RESTORE_CURSOR = '\x1b8';
 const ERASE_BELOW = '\r\x1b[J';
 const ERASE_ALL = '\x1bc';
 const HOME = '\x1b[H';
+
+const reversed = (text: string): string => [...text].reverse().join('');
 
 /**
  * Draws the current terminal with xterm.js: whole lines once, and the last one anew with what is typed behind it. For a
@@ -131,7 +134,7 @@ export class Screen {
     if (width !== this.xterm.cols || rows !== this.xterm.rows) this.xterm.resize(width, rows);
     const lineStart = fresh.lastIndexOf('\n') + 1;
     // What is too long for a prompt is not drawn again with every key.
-    const end = fresh.length - lineStart > cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
+    const end = cellsIn(fresh.slice(lineStart)) > cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
     const old = this.since - (from + text.length - fresh.length);
     const away = old > 0 ? fresh.lastIndexOf('\n', old - 1) + 1 : 0;
     const earlier =
@@ -156,7 +159,7 @@ export class Screen {
   private noteWidth(): void {
     const buffer = this.xterm.buffer.active;
     const lines = Array.from({ length: this.xterm.rows }, (_, y) => buffer.getLine(buffer.viewportY + y));
-    const isWide = lines.some((line) => (line?.translateToString(true).trimEnd().length ?? 0) > this.room.cols);
+    const isWide = lines.some((line) => cellsIn(line?.translateToString(true).trimEnd() ?? '') > this.room.cols);
     this.host.dataset.wide = `${isWide && this.draft.text === ''}`;
     if (!isWide) this.host.scrollTo({ left: 0 });
   }
@@ -193,15 +196,15 @@ export class Screen {
     const { text, caret, hint, note } = this.draft;
     const { cols, rows } = this.room;
     const room = cols * Math.max(rows > 2 ? 2 : 1, rows - 3);
-    const before = text.slice(Math.max(0, caret - room), caret);
-    const after = text.slice(caret, caret + room - before.length);
-    const rowsLeft = Math.ceil((room - before.length - after.length) / cols);
-    const noted = note.match(new RegExp(`\\S.{0,${cols - 2}}(?= |$)`, 'g')) ?? [];
+    const before = reversed(startOf(reversed(text.slice(Math.max(0, caret - room), caret)), room));
+    const after = startOf(text.slice(caret), room - cellsIn(before));
+    const rowsLeft = Math.max(0, Math.ceil((room - cellsIn(before + after)) / cols));
+    const noted = note === '' ? [] : rowsOf(note, cols - 1).map((row) => row.trim());
     const below = ['', ...noted.slice(0, rowsLeft)].join('\n');
-    const used = plain(prompt).length;
-    const beside = isFirst && text === '' ? `  ${hint}`.slice(0, Math.max(0, cols - used)) : '';
+    const used = cellsIn(plain(prompt));
+    const beside = isFirst && text === '' ? startOf(`  ${hint}`, cols - used) : '';
     const head = broken(before, used, cols);
-    const tail = broken(after, used + [...before].length, cols);
+    const tail = broken(before + after, used, cols).slice(head.length);
     this.breaks = head.split('\n').length - 1;
     // The space takes the cursor to the next row when wide letters have filled this one.
     return `${painted(prompt)}${TYPED}${head} \b${SAVE_CURSOR}${tail}${RESET}${FAINT}${beside}${below}${RESTORE_CURSOR}${RESET}`;

@@ -1,3 +1,4 @@
+import { withoutStop } from '../../../words/writing.ts';
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useRef, useState } from 'react';
 import { say } from '../../../words/index.ts';
 import { clockText } from '../../kit/time.ts';
@@ -94,7 +95,7 @@ function open(session: Session, { message, mark }: Shown): void {
 }
 
 function spokenText({ message, mark }: Shown): string {
-  if (mark !== undefined) return `${say(mark.fact).replace(/\.$/, '')}, ${clockText(mark.at)}`;
+  if (mark !== undefined) return `${withoutStop(say(mark.fact))}, ${clockText(mark.at)}`;
   return message === undefined ? '' : TEXT.spoken(message.label, message.from, message.to, clockText(message.sentAt));
 }
 

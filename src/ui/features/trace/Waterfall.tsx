@@ -1,3 +1,4 @@
+import { inUnit } from '../../../words/duration.ts';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { Span } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
@@ -189,5 +190,5 @@ function Line({ id, row: { span, depth }, place, count, range, isSelected, onSel
 const hopOf = ({ service }: Span): readonly { from: string; to: string }[] => [{ from: service, to: service }];
 
 function tickText(ms: number, { from, to }: Range): string {
-  return to - from < 4 ? `${ms.toFixed(2)} ms` : lengthText(ms);
+  return to - from < 4 ? inUnit(ms.toFixed(2), 'ms') : lengthText(ms);
 }

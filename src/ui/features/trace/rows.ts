@@ -1,13 +1,13 @@
 import type { Span } from '../../../model/cluster.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
-import { durationText } from '../../../words/duration.ts';
+import { durationText, inUnit} from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 
 /** `0`, `3.2 ms`, `180 ms`, `4.1 s`. */
 export function lengthText(ms: number): string {
   if (ms <= 0) return '0';
-  return ms < 10 ? `${Number(ms.toFixed(1))} ms` : durationText(ms);
+  return ms < 10 ? inUnit(Number(ms.toFixed(1)), 'ms') : durationText(ms);
 }
 
 /** What a span is: of a message its label, of an act or a wait what it means. */

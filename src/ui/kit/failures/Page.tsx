@@ -1,7 +1,10 @@
+import { leaveKeysToInputMethods } from '../composing.ts';
 import { type ReactNode, StrictMode } from 'react';
 import { Boundary, MissingScriptNotice } from './Boundary.tsx';
 import { StorageNotice } from './StorageNotice.tsx';
 import { TEXT } from './text.ts';
+
+leaveKeysToInputMethods();
 
 /** The outermost element of every page. It catches what no part has caught, so that the page is never blank. */
 export function Page({ children }: { readonly children: ReactNode }) {

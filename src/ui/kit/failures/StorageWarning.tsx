@@ -1,4 +1,5 @@
 /** The build renders this into the pages of Learn, and can load no CSS module there. */
+import { paragraphOf } from '../../../words/writing.ts';
 import { type ReactNode, useLayoutEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { unsavedWork, type Work } from '../unsaved.ts';
@@ -10,7 +11,7 @@ export const warnedInPlace = createStore<readonly { readonly work: Work }[]>(() 
 export const useIsSaved = (work: Work): boolean => useStore(unsavedWork, (unsaved) => !unsaved.includes(work));
 
 export const warningAbout = (works: readonly Work[]): string =>
-  [TEXT.noStorage, ...works.map((work) => TEXT.unsaved[work])].join(' ');
+  paragraphOf([TEXT.noStorage, ...works.map((work) => TEXT.unsaved[work])]);
 
 interface StorageWarningProps {
   readonly work: Work;

@@ -1,3 +1,4 @@
+import { asWord } from '../../../words/writing.ts';
 import type { Glossary } from '../../../words/language.ts';
 
 /** A piece of a text; `term` is its entry in the glossary. */
@@ -27,7 +28,7 @@ export function finderFor(glossary: Glossary): Finder {
     .toSorted((a, b) => b.length - a.length)
     .map(patternOf)
     .join('|');
-  const terms = new RegExp(`(?<![\\wÀ-ÿ/.-])(?:${pattern})(?![\\wÀ-ÿ/-]|\\.\\w)`, 'g');
+  const terms = new RegExp(asWord(pattern), 'g');
   const entryOf = (text: string): string | undefined => {
     const name = text.toLowerCase();
     return bySpelling.get(name) ?? bySpelling.get(singular(name));

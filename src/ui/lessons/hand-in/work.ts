@@ -1,5 +1,6 @@
 /** A student's homework on the page: it is opened, kept after every change, and handed in. */
 
+import { withStop } from '../../../words/writing.ts';
 import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../lessons/format/homework.ts';
 import { isPrediction } from '../../../lessons/format/stop-kinds.ts';
 import { fileNameOf } from '../../../lessons/homework/file-name.ts';
@@ -57,7 +58,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
   const isPackage = payload === null;
   const text = isPackage ? fetch('homework.json').then((response) => response.text()) : fromPayload(payload, 'lesson');
   const homework = await text.then(readHomework, (error: Error) => ({
-    problem: `${error.message[0]?.toUpperCase()}${error.message.slice(1)}.`,
+    problem: withStop(error.message.charAt(0).toUpperCase() + error.message.slice(1)),
   }));
   if ('problem' in homework) return store.setState(homework);
   const api = isPackage ? findApi(window) : undefined;

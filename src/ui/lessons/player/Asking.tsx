@@ -1,3 +1,4 @@
+import { paragraphOf, withStop } from '../../../words/writing.ts';
 import { useId } from 'react';
 import { DONT_KNOW, type Question } from '../../../lessons/format/lesson.ts';
 import { MISCONCEPTIONS } from '../../../lessons/format/misconceptions.ts';
@@ -35,7 +36,7 @@ export function verdictOf(
 ): readonly [wrong: string, right: string, why: string] {
   const given = answers[choice];
   if (!answers.some(({ right }) => right)) return ['', given ? TEXT.youSaid(given.text) : '', ''];
-  if (given?.right) return ['', `${TEXT.right} ${given.text}.`, given.reply ?? ''];
+  if (given?.right) return ['', paragraphOf([TEXT.right, withStop(given.text)]), given.reply ?? ''];
   const belief = given?.misconception && TEXT.belief(MISCONCEPTIONS[given.misconception] ?? given.misconception);
   return [
     given ? TEXT.youSaid(given.text) : '',

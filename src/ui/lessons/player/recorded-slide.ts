@@ -1,5 +1,7 @@
 /** Chooses the title, the picture and the sentences for something that was done in a run. */
 
+import { listed } from '../../../words/lists.ts';
+import { paragraphOf } from '../../../words/writing.ts';
 import english from '../../../languages/en/recorded-slide.json';
 import type { DraftedStop } from '../../../lessons/format/calls.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
@@ -100,7 +102,7 @@ function intentOf(command: string, fact: BeatFact): Partial<Pick<Stop, 'name' | 
 
 function sentencesOf(fact: BeatFact): string {
   const { lead, rest } = beatText(fact);
-  return `${lead} ${rest}`;
+  return paragraphOf([lead, rest]);
 }
 
 /** What a failed rollout teaches is that the app goes on. */
@@ -152,7 +154,7 @@ function titleOf(fact: BeatFact): string {
     case 'everywhere-wanted':
       return TEXT.deploy(fact.app);
     case 'pods-wanted':
-      return TEXT.deploy(fact.pods.join(', '));
+      return TEXT.deploy(listed(fact.pods));
     case 'apps-wanted':
     case 'manifest-applied':
       return TEXT.apply;
@@ -163,7 +165,7 @@ function titleOf(fact: BeatFact): string {
     case 'version-changed':
       return fact.isRollback ? beatText(fact).title : TEXT.update(fact.app);
     case 'static-pods-changed':
-      return TEXT.staticPod(fact.how, fact.pods.join(', '));
+      return TEXT.staticPod(fact.how, listed(fact.pods));
     default:
       return beatText(fact).title;
   }

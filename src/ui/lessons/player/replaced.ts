@@ -1,5 +1,6 @@
 /** Tells the reader what of their own work a step's preparation has taken away, and why. */
 
+import { paragraphOf } from '../../../words/writing.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { isAbout } from '../../../lessons/format/references.ts';
 import type { Visit } from '../../../lessons/walk/visits.ts';
@@ -33,5 +34,5 @@ export function noteOnReplaced(stop: Stop, visits: readonly Visit[], isHomework 
   const losses = [gone && TEXT.prepared.removed(gone), overwritten && TEXT.prepared.changed(overwritten)].filter(
     Boolean,
   );
-  return losses.length === 0 ? undefined : [...losses, stop.prepareReason ?? TEXT.prepared.reason].join(' ');
+  return losses.length === 0 ? undefined : paragraphOf([...losses, stop.prepareReason ?? TEXT.prepared.reason]);
 }

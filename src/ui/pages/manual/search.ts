@@ -1,4 +1,5 @@
 /** The manual's search. Its text is loaded and indexed when the dialog is first opened. */
+import { leaveKeysToInputMethods } from '../../kit/composing.ts';
 import { type Found, type SearchSection, searchIn } from './ranking.ts';
 import { stemOf, WORD } from './terms.ts';
 
@@ -63,6 +64,7 @@ export function offerSearch(dialog: HTMLDialogElement, home: URL): void {
     void search();
   };
   document.getElementById('open-search')?.addEventListener('click', open);
+  leaveKeysToInputMethods();
   addEventListener('keydown', (event) => {
     // A figure has a terminal of its own, inside a shadow root.
     const isTyping = (event.composedPath()[0] as Element).matches('input, textarea');

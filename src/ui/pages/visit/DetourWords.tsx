@@ -1,3 +1,4 @@
+import { spaceAfter } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useSession } from '../../session/context.ts';
@@ -11,7 +12,7 @@ export default function DetourWords(): ReactNode {
   const { lead, rest } = detourNarrationOf(mirror, useDiagnosis());
   return (
     <p>
-      <b>{lead}</b> <span aria-live="off">{rest}</span>
+      <b>{lead}</b>{spaceAfter(lead)}<span aria-live="off">{rest}</span>
     </p>
   );
 }

@@ -33,7 +33,7 @@ export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: Narra
   // It is said once for each place, so that the words do not change while they are read.
   const told = useMemo(() => narrationOf(state, mirror), [state, mirror]);
   // The reply to a wrong answer takes the second line, so a question that stood there moves up.
-  const asked = tried && turn?.hint?.endsWith('?') ? turn.hint : turn?.ask;
+  const asked = tried && turn?.hint?.match(/[?？]$/) ? turn.hint : turn?.ask;
   const lead = asked ?? told.lead;
   const rest = tried?.reply ?? turn?.hint ?? told.rest;
   const element = useRef<HTMLElement>(null);

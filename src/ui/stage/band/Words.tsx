@@ -1,3 +1,4 @@
+import { spaceAfter } from '../../../words/writing.ts';
 import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
@@ -136,7 +137,8 @@ function useBridged(said: Said, isAwaiting: boolean): Said {
 const stated = ({ lead, rest }: Situation): ReactNode => (
   <p className={styles.idle}>
     <span>
-      <Named text={lead} />{' '}
+      <Named text={lead} />
+{spaceAfter(lead)}
     </span>
     <span>
       <Named text={rest} />
@@ -152,7 +154,8 @@ function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): Reac
     <p className={styles.answer} data-answer="">
       {shown.map(({ text, objects, isDecisive }) => (
         <span key={text} data-decisive={isDecisive}>
-          <Named text={text} objects={objects} />{' '}
+          <Named text={text} objects={objects} />
+{spaceAfter(text)}
         </span>
       ))}
       {shown.length < lines.length && (
@@ -199,7 +202,8 @@ function Lines({ sentence: { beat, lines: short, numbered }, isComing, isUnderWa
             text={isComing && i === 0 ? comingText(text) : text}
             actor={i === 0 ? component : undefined}
             objects={beat?.objects}
-          />{' '}
+          />
+{spaceAfter(text)}
         </span>
       ))}
     </p>

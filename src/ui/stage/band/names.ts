@@ -1,4 +1,5 @@
 /** A sentence repeats the colours of the things that it names: an app's hue, and blue for the component that acts. */
+import { asWord } from '../../../words/writing.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Apps, type KeptColours } from '../../../scene/kit/apps.ts';
@@ -16,12 +17,11 @@ export interface Piece {
   readonly colour?: Colour;
 }
 
-/** "node controller", "Node-Controller" and "controlador de nodos", but not "The controller". */
-const CONTROLLER = /(?!The |A )\b[A-Za-z]+ controller\b(?! manager)|[A-Za-z]+-Controller\b|controlador de \p{L}+/u;
+/** "node controller", "Node-Controller", "controlador de nodos" and "Job 控制器", but not "The controller". */
+const CONTROLLER = /(?!The |A )\b[A-Za-z]+ controller\b(?! manager)|[A-Za-z]+-Controller\b|controlador de \p{L}+|(?:[A-Za-z]+ |节点)?控制器/u;
 
-/** `web` is no name inside `web-7c9f5`, `web.yaml` or `/web`. */
-const whole = (source: string, flags = ''): RegExp =>
-  new RegExp(`(?<![\\p{L}\\d/.-])(?:${source})(?![\\p{L}\\d/-]|[.:]\\w)`, `u${flags}`);
+/** `web` is no name in `web:80` either. */
+const whole = (source: string, flags = ''): RegExp => new RegExp(`${asWord(source)}(?!:\\w)`, `u${flags}`);
 
 const literal = (name: string): string => name.replaceAll('.', '\\.');
 

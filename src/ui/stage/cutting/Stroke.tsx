@@ -1,3 +1,4 @@
+import { listed } from '../../../words/lists.ts';
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { sideOfPart } from '../../../model/state/links.ts';
@@ -18,7 +19,7 @@ function putOnSide(session: Session, stroke: readonly Point[], scene: Scene): vo
   const { form, side } = drawingStore(session).getState();
   if (form === undefined || pathOf(stroke).length < LEAST_LENGTH) return;
   const names = [...new Set(cutBy(stroke, scene).flatMap((part) => sideOfPart(part, session.mirror.addresses())))];
-  const said = names.length === 0 ? TEXT.cutsNothing : TEXT.wasPut(spokenSide(names).join(', '), side);
+  const said = names.length === 0 ? TEXT.cutsNothing : TEXT.wasPut(listed(spokenSide(names)), side);
   drawingStore(session).setState({ form: { ...form, ...putOn(form, names, side) }, said });
 }
 

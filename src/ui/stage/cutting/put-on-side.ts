@@ -1,3 +1,4 @@
+import { listed } from '../../../words/lists.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { sideOfPart } from '../../../model/state/links.ts';
 import { TEXT } from '../../kit/active-fault-text.ts';
@@ -19,7 +20,7 @@ export function putOnSide(session: Session, id: string, wanted?: Side): boolean 
     return true;
   }
   const pressed = press(form, names, side);
-  const name = spokenSide(names).join(', ');
+  const name = listed(spokenSide(names));
   const said = pressed[side].length > form[side].length ? TEXT.wasPut(name, side) : TEXT.wasTakenOff(name);
   drawing.setState({ form: pressed, side, said });
   return true;

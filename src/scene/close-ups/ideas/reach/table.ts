@@ -1,3 +1,4 @@
+import { paragraphOf } from '../../../../words/writing.ts';
 import { isAddOn } from '../../../../model/apps/add-ons.ts';
 import { knownOf, workloadsIn } from '../../../../model/apps/app-map.ts';
 import { callId } from '../../../../model/apps/calls.ts';
@@ -184,7 +185,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const hint = sheet.isStill ? (isFree ? TEXT.restFree : TEXT.bothSides) : TEXT.tryCell;
   sheet.say(
     isFree ? TEXT.leadFree : TEXT.leadTable(open.length, own.length),
-    chosen?.pair.why ?? (remarks.join(' ') || hint),
+    chosen?.pair.why ?? (paragraphOf(remarks) || hint),
   );
 }
 

@@ -1,4 +1,5 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
+import { withStop } from '../../../../words/writing.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { BRAND, GOOD, OUTLINE } from '../../../kit/colours.ts';
@@ -48,10 +49,10 @@ export function drawOperator(sheet: Sheet, object: KubernetesObject): void {
   const problem = loops.find((one) => one.problem)?.problem;
   const troubled = children.find(({ isTroubled }) => isTroubled);
   if (first === undefined) sheet.say(TEXT.say.alone(kind, metadata.name), TEXT.say.aloneRest);
-  else if (problem) sheet.say(`${wordsOf(problem)}.`, TEXT.say.problemRest);
+  else if (problem) sheet.say(withStop(wordsOf(problem)), TEXT.say.problemRest);
   else if (troubled) {
     const child = splitKey(troubled.key);
-    sheet.say(`${child.kind} ${child.name}: ${troubled.word}.`, TEXT.say.troubledRest);
+    sheet.say(withStop(`${child.kind} ${child.name}: ${troubled.word}`), TEXT.say.troubledRest);
   } else sheet.say(TEXT.say.compared(first.desired ?? 0, actual), TEXT.say.loop);
 }
 

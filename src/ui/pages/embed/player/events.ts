@@ -1,3 +1,4 @@
+import { paragraphOf } from '../../../../words/writing.ts';
 import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../lessons/player/store.ts';
@@ -33,7 +34,7 @@ export function tellEvents(session: Session, title: string, tell: (event: EmbedE
     if (beat === undefined || told === undefined || beat === before.beat) return;
     const { lead, rest } = beatText(beat.fact);
     const count = present?.isWhole ? present.beats.length : undefined;
-    const sentence = `${lead} ${rest}`.trim();
+    const sentence = paragraphOf([lead, rest]);
     tell({
       event: 'beat',
       place: told.beat + 1,

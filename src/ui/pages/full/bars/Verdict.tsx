@@ -1,3 +1,4 @@
+import { paragraphOf } from '../../../../words/writing.ts';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Finding } from '../../../../model/protocol/diagnosis.ts';
 import { sentencesOf } from '../../../../scene/health/at-rest.ts';
@@ -17,7 +18,7 @@ export default function Verdict(props: AtRestProps): ReactNode {
 function ShortFinding({ finding }: { readonly finding: Finding }): ReactNode {
   const element = useRef<HTMLParagraphElement>(null);
   const sentences = sentencesOf(finding, useProspect(finding).outlook);
-  const whole = sentences.join(' ');
+  const whole = paragraphOf(sentences);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other words have to be fitted again.
   useLayoutEffect(() => {
     const paragraph = element.current;

@@ -5,7 +5,7 @@ import { beatText } from '../../../../words/first-words.ts';
 export function stepTitle(fact: BeatFact): string {
   const { title } = beatText(fact);
   const subject = subjectOf(fact);
-  return subject === undefined || title.split(' ').includes(subject) ? title : `${title} · ${subject}`;
+  return subject === undefined || title.split(/[ ，：（）]/).includes(subject) ? title : `${title} · ${subject}`;
 }
 
 /** A step that is about several things has no subject. */

@@ -1,5 +1,6 @@
 /** Everything that the search box finds. */
 
+import { unbreakable } from '../../../../words/writing.ts';
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course/course.ts?titles';
 import { phrase } from '../../../../lessons/format/overlay.ts';
@@ -37,6 +38,10 @@ const MOST_IN_GROUP = 8;
 /** The actions of so many objects of each kind are searched, beginning with those that the query names. */
 const MOST_TARGETS = 8;
 
+/** In Chinese, a word may begin at any character. */
+const hasWordWith = (label: string, start: string): boolean =>
+  unbreakable(label).some((_, i, pieces) => pieces.slice(i).join('').startsWith(start));
+
 /** Without a query it lists the close-ups. A query with `=` is a label selector, and finds only objects. */
 export function find(
   session: Session,
@@ -55,7 +60,7 @@ export function find(
   );
   const groups = [found.keys.slice(0, MOST_IN_GROUP).map((key) => objectEntry(session, key)), ...others];
   const isNamed = (all: readonly Entry[]): number =>
-    Number(all.some(({ label, group }) => group !== 'lessons' && ` ${label.toLowerCase()}`.includes(` ${words[0]}`)));
+    Number(all.some(({ label, group }) => group !== 'lessons' && hasWordWith(label.toLowerCase(), words[0] ?? '')));
   return {
     entries: groups.sort((one, other) => isNamed(other) - isNamed(one)).flatMap((all) => all.slice(0, MOST_IN_GROUP)),
   };

@@ -1,3 +1,4 @@
+import { withoutStop } from '../../../../words/writing.ts';
 import english from '../../../../languages/en/app.json';
 import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
@@ -26,6 +27,6 @@ export const TEXT = {
   refused(act: string, why: string): string {
     // The engine's refusal names the fault by an id that the reader has never seen.
     if (act === 'heal') return MESSAGES.alreadyHealed;
-    return why === 'context deadline exceeded' ? MESSAGES.timedOut(why) : MESSAGES.notDone(why.replace(/\.$/, ''));
+    return why === 'context deadline exceeded' ? MESSAGES.timedOut(why) : MESSAGES.notDone(withoutStop(why));
   },
 };

@@ -1,5 +1,6 @@
 /** The top of a slide: its sentence, and below that the task, the command or the right answer. */
 
+import { withStop } from '../../../../words/writing.ts';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
@@ -57,7 +58,7 @@ export function Head({ slide }: { readonly slide: Slide }) {
   const hasName =
     stop !== undefined &&
     lead === stop.intro &&
-    lead !== `${stop.name}.` &&
+    lead !== withStop(stop.name) &&
     !(task || stop.goal) &&
     commands.length === 0;
   const objects = (state.phase === 'playing' && state.beat?.objects) || NO_OBJECTS;

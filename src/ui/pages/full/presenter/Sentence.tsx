@@ -1,3 +1,4 @@
+import { spaceAfter } from '../../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { BRAND } from '../../../../scene/kit/colours.ts';
@@ -22,7 +23,8 @@ export function Sentence({ lead, rest, awaited, objects }: SentenceProps): React
     <>
       <span className={awaited === 'all' ? styles.awaited : undefined}>
         {lead && <Prose text={lead} plain={named} />}
-      </span>{' '}
+      </span>
+{spaceAfter(lead ?? '')}
       {rest && (
         <span className={styles.rest} style={awaited ? { visibility: 'hidden' } : undefined}>
           {named(rest)}
