@@ -39,7 +39,7 @@ const sentencesIn = (heard: readonly Record<string, unknown>[]): string => heard
 
 /** Starts an embed, and takes it back to its first step, however far it has played by then. */
 async function startAndHold(embed: FrameLocator): Promise<void> {
-  await button(embed, FRAME_WORDS.en.play).click();
+  await button(embed, FRAME_WORDS.play).click();
   // A pause before the first step would hold it there, where the slider is at 0 already.
   await expect(embed.locator('[data-part="Deployment/default/web"]')).toBeAttached();
   await button(embed, say('figure-player.pause')).click();
@@ -98,7 +98,7 @@ test('on a phone, a reader acts on the map, takes the run along, and starts agai
   await whole.close();
 
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'rest' }, '*')");
-  await button(embed, FRAME_WORDS.en.goOn).click();
+  await button(embed, FRAME_WORDS.goOn).click();
   await expect(node(embed, 'kind-worker3', off)).toBeVisible();
   await button(embed, say('embed.restart')).first().click();
   await expect(node(embed, 'kind-worker3', 'Ready')).toBeVisible();
@@ -129,11 +129,11 @@ test('one embed at a time has an engine, each keeps its place, and acts need per
   await expect(one.locator('[data-stage]')).toContainText(PODS_MADE);
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'act', act: 'kubectl delete deploy web' }, '*')");
   await expect.poll(() => heard.map(({ message }) => message).join()).toContain('Acts are refused');
-  await button(other, FRAME_WORDS.en.play).click();
+  await button(other, FRAME_WORDS.play).click();
   await expect(other.locator('[data-stage]')).toContainText('too-big');
   await expect.poll(() => page.workers().length).toBe(1);
   await expect(one.getByText(PODS_MADE)).toBeVisible();
-  await button(one, FRAME_WORDS.en.goOn).click();
+  await button(one, FRAME_WORDS.goOn).click();
   await button(one, say('figure-player.pause')).click();
   const timeline = one.getByRole('slider', { name: say('figure-player.position') });
   await expect(timeline).toHaveAttribute(
@@ -195,7 +195,7 @@ test('Copy embed cuts a run, and its snippet shows that part', { tag: '@long' },
   const powerLost = like('cluster/steps.broken.text', { kind: 'node_power_off', target: /kind-worker\d?/ });
   const frame = page.frameLocator('iframe');
   await expect(frame.getByText(powerLost)).toBeVisible();
-  await button(frame, FRAME_WORDS.en.play).click();
+  await button(frame, FRAME_WORDS.play).click();
   await button(frame, say('figure-player.pause')).click();
   await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${powerLost}`);
   await frame.getByRole('slider', { name: say('figure-player.position') }).fill('0');

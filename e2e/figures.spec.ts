@@ -264,7 +264,7 @@ test(
     await page.goto(`${docs.url}lesson.html`);
     const frame = page.frameLocator('iframe');
     await expect(frame.getByText(/worker2$/).filter({ visible: true })).toBeVisible();
-    await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
+    await expect(frame.getByText(FRAME_WORDS.apiserver)).toHaveCount(0);
     await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
     await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
     await expect.poll(async () => (await heard(page)).map(({ name }) => name)).toEqual(['more']);
@@ -279,7 +279,7 @@ test(
 
 test('a goal is played in an embed, and reported', { tag: '@long' }, async ({ page }, info) => {
   await page.goto(`${docs.url}goal.html`);
-  await page.frameLocator('iframe').getByRole('button', { name: FRAME_WORDS.en.play }).click();
+  await page.frameLocator('iframe').getByRole('button', { name: FRAME_WORDS.play }).click();
   await expect(page.frameLocator('iframe').getByRole('progressbar', { name: 'A pod runs.' })).toBeVisible(SLOW);
   await page.evaluate("document.querySelector('kube-orrery').act('kubectl scale deployment web --replicas=1')");
   await expect.poll(() => heard(page), SLOW).toContainEqual(expect.objectContaining({ event: 'goal', stop: 'broken' }));

@@ -6,7 +6,7 @@ import { DOCK_WORDS, SITE_WORDS } from '../src/ui/pages/lab/site/words.ts';
 import { type SomeHost, someHost } from './some-host.ts';
 import { pattern, say } from './words.ts';
 
-export const WORDS = { ...SITE_WORDS.en, ...DOCK_WORDS.en };
+export const WORDS = { ...SITE_WORDS, ...DOCK_WORDS };
 export const EXAMPLE_LAB = readFileSync('docs/authors/example-lab.md', 'utf8');
 
 export const panelOf = (page: Page): FrameLocator => page.frameLocator(`iframe[title="${WORDS.cluster}"]`);

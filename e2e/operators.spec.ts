@@ -118,7 +118,7 @@ test('an operator runs in a sandboxed embed, from a server with a strict policy'
     `<iframe sandbox="allow-scripts" width="900" height="620" src="${host.url}embed.html#lesson=${lesson}"></iframe>`,
   );
   const embed = page.frameLocator('iframe');
-  await embed.getByRole('button', { name: FRAME_WORDS.en.play }).click();
+  await embed.getByRole('button', { name: FRAME_WORDS.play }).click();
   await expect(embed.getByText(BOTH_READY)).toBeVisible(SLOW);
   expect(host.missing).toEqual([]);
 });

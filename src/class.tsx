@@ -1,6 +1,5 @@
 import { type ReactNode, use } from 'react';
-import { createRoot } from 'react-dom/client';
-import { Page } from './ui/kit/failures/Page.tsx';
+import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { preferences } from './ui/session/preferences.ts';
@@ -33,10 +32,9 @@ const session = createSession(createWorkerSource());
 addEventListener('hashchange', () => location.reload());
 const page = pageOf(session, new URLSearchParams(location.hash.slice(1)));
 const Loaded = (): ReactNode => use(page);
-createRoot(root).render(
-  <Page>
-    <SessionContext value={session}>
-      <Loaded />
-    </SessionContext>
-  </Page>,
+renderPage(
+  root,
+  <SessionContext value={session}>
+    <Loaded />
+  </SessionContext>,
 );

@@ -2,6 +2,8 @@ import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import type { Plugin } from 'vite';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
+import { FRAME_TRANSLATIONS } from '../../src/ui/pages/embed/poster/translated-words.ts';
+import { LAB_TRANSLATIONS } from '../../src/ui/pages/lab/site/translated-words.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
 import { translationOf } from '../texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
@@ -23,7 +25,8 @@ export function compiledMessages(): Plugin {
 
 /**
  * Makes a script of each language's catalogues, which src/boot.ts runs before the page's own, and a script of each lesson's
- * phrases, which is loaded with that lesson. They may run in any order.
+ * phrases, which is loaded with that lesson. They may run in any order. A lab and an embed have small scripts
+ * for what they say before their cluster starts.
  */
 export function languageScripts(): Plugin {
   return {
@@ -43,12 +46,30 @@ export function languageScripts(): Plugin {
           fileName: `languages/${code}.js`,
           source: `globalThis.translation={${fields}};`,
         });
+        for (const [name, variable, words] of [
+          ['lab', 'orreryLabWords', LAB_TRANSLATIONS[code]],
+          ['embed', 'orreryFrameWords', FRAME_TRANSLATIONS[code]],
+        ] as const)
+          this.emitFile({
+            type: 'asset',
+            fileName: `languages/${code}-${name}.js`,
+            source: asciiOnly(`globalThis.${variable}=${sourceOf(words)};`),
+          });
         for (const [name, sentences] of Object.entries(groups))
           this.emitFile({ type: 'asset', fileName: `languages/${code}/${name}.js`, source: `${adding(sentences)};` });
       }
     },
   };
 }
+
+/** An object of strings and of functions that use nothing outside themselves. */
+const sourceOf = (words: object | undefined): string | undefined =>
+  words &&
+  `{${Object.entries(words).map(([key, one]) => `${key}:${typeof one === 'string' ? JSON.stringify(one) : one}`)}}`;
+
+/** Somebody else's page may have another encoding, which a script inherits. */
+const asciiOnly = (source: string): string =>
+  source.replace(/[^\n -~\t]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** The sentences of each lesson by its name, and as `index` those with which Learn lists the lessons. */
 function phraseGroups(): Record<string, readonly string[]> {

@@ -1,10 +1,11 @@
 /** Reads the message catalogues in src/languages, and checks them against English. */
-import { chineseSpacing } from '../../src/words/chinese-spacing.ts';
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
 import { type Catalogue, isGroup, signatureOf, type Translation } from '../../src/words/catalogue.ts';
+import { chineseSpacing } from '../../src/words/chinese-spacing.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 
 type Catalogues = Readonly<Record<string, Catalogue>>;

@@ -52,9 +52,9 @@ const RULES: Readonly<Record<string, Rule>> = {
   languages: (_file, { target, isType }) =>
     isType || isAmong(target, 'languages', 'words', 'model') ? undefined : 'a translation knows only types of the page',
   model: (_file, { target, isType }) =>
-    isAmong(target, 'model') || (isType && FACTS.has(target ?? ''))
+    isAmong(target, 'model', 'words/writing') || (isType && FACTS.has(target ?? ''))
       ? undefined
-      : 'the model imports only itself and the types of facts',
+      : 'the model imports only itself, the measures of text and the types of facts',
   runs(file, arrow) {
     if (!isIn(file, 'runs/schema')) return whyWrongAboveEngine(arrow, ['runs']);
     return isAmong(arrow.target, 'runs/schema', 'engine', 'model', 'words', 'languages/en')

@@ -16,6 +16,7 @@ import { kindNamed } from '../scene/figure/kinds.ts';
 import { joined } from '../scene/figure/picture.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { rewordingOf } from '../scene/kit/sheet/own-words.ts';
+import { cellsIn } from '../words/writing.ts';
 import { partLabelsIn } from './architecture.ts';
 import { type Found, startsOf, tryControls } from './controls/trials.ts';
 import { defaultsOf } from './defaults.ts';
@@ -99,7 +100,7 @@ function fitOf(figure: Figure, runs: readonly Recorded[]): Fit {
   const isOpen = isPlayable(figure) || figure.buttons.length > 0;
   const captions = runs.flatMap(({ film }) =>
     film.frames.map(({ caption, isFiller }) =>
-      Math.min(plainText(caption).length, isFiller ? NARRATED_LETTERS : Infinity),
+      Math.min(cellsIn(plainText(caption)), isFiller ? NARRATED_LETTERS : Infinity),
     ),
   );
   const least = figure.parts ? ARCHITECTURE.letters : isOpen ? NARRATED_LETTERS : 0;

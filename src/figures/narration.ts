@@ -1,6 +1,5 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
 
-import { cellsIn, paragraphOf, sentencesIn } from '../words/writing.ts';
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
@@ -10,6 +9,7 @@ import { summaryOf } from '../scene/health/summary.ts';
 import type { Examined, Said } from '../scene/health/what-is-said.ts';
 import type { Situation } from '../scene/kit/scene.ts';
 import { brokenText } from '../words/index.ts';
+import { cellsIn, paragraphOf, sentencesIn } from '../words/writing.ts';
 import { podHoldingDrain } from './commands.ts';
 import { TEXT } from './text.ts';
 

@@ -1,11 +1,12 @@
 /** The sentences of an answer, and the choice of those that fit. They are loaded with the first answer. */
-import { withoutStop, paragraphOf, withStop} from './writing.ts';
+
 import english from '../languages/en/cluster/answers.json';
 import type { AnswerFact, AnswerFacts, Obstacle, RequestCause, Weight } from './answer-facts.ts';
 import { catalogue, type Translation } from './catalogue.ts';
 import { durationText, inUnit } from './duration.ts';
 import type { FindingFact } from './facts.ts';
 import { namesIn, selectKey } from './names.ts';
+import { paragraphOf, withoutStop, withStop } from './writing.ts';
 
 /** What the words need of a clause of src/model/protocol/answer.ts. */
 interface Sayable {

@@ -92,7 +92,12 @@ export function signatureOf(key: string): { name: string; values?: string[]; isB
 }
 
 /** A page has thousands of messages and uses few, so each is prepared on first use. */
-function formatter(key: string, message: string, code: string, spacing?: Translation['spacing']): (...given: Record<string, Value>[]) => unknown {
+function formatter(
+  key: string,
+  message: string,
+  code: string,
+  spacing?: Translation['spacing'],
+): (...given: Record<string, Value>[]) => unknown {
   let prepared: (ReturnType<typeof signatureOf> & { readonly compiled: ReturnType<typeof compile> }) | undefined;
   return (...given) => {
     prepared ??= { ...signatureOf(key), compiled: compile(message) };

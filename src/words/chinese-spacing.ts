@@ -9,7 +9,9 @@ export function chineseSpacing(message: unknown, format: (message: unknown) => s
   const SEAM = '\ufdd0';
   // A compiled message is text, or a list of text and of `[value, type, cases]`.
   const marked = (part: unknown): unknown =>
-    Array.isArray(part) ? part.flatMap((node) => (typeof node === 'string' ? node : [SEAM, inCases(node), SEAM])) : part;
+    Array.isArray(part)
+      ? part.flatMap((node) => (typeof node === 'string' ? node : [SEAM, inCases(node), SEAM]))
+      : part;
   const inCases = (node: unknown): unknown => {
     if (!Array.isArray(node) || node[2]?.other === undefined) return node;
     return [node[0], node[1], Object.fromEntries(Object.entries(node[2]).map(([key, one]) => [key, marked(one)]))];

@@ -1,10 +1,11 @@
 /** The sentences of a diagnosis. They are loaded with it, so a page that shows none does without them. */
-import { withoutStop } from './writing.ts';
+
 import english from '../languages/en/cluster/causes.json';
 import { blindnessOf } from './blindness.ts';
 import { catalogue, type Translation } from './catalogue.ts';
 import { durationText } from './duration.ts';
 import type { CauseFacts, Fact, FindingFact } from './facts.ts';
+import { withoutStop } from './writing.ts';
 
 export interface FindingWords {
   sentence(fact: FindingFact): string;

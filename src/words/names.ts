@@ -1,7 +1,7 @@
 import english from '../languages/en/cluster/names.json';
 import { catalogue, type Translation } from './catalogue.ts';
-import type { Speaker } from './facts.ts';
 import { spanText } from './duration.ts';
+import type { Speaker } from './facts.ts';
 
 /**
  * A name in the forms that a sentence may need: `Who` begins a sentence, `whoObject` is a direct object, and `whoTo` and

@@ -1,10 +1,10 @@
-import { paragraphOf } from './writing.ts';
 import english from '../languages/en/cluster/facts.json';
 import { catalogue, type Translation } from './catalogue.ts';
 import type { Facts, FaultName, FaultValues, Kept, MilestoneFacts } from './facts.ts';
 import type { Language } from './language.ts';
 import { type Names, selectKey, unknownKindIn } from './names.ts';
 import { type MessagesOf, pick } from './values.ts';
+import { paragraphOf } from './writing.ts';
 
 /** `shop/web:http` and `Service/shop/web:80/cart` are told as `web`. */
 const serviceName = (service: string): string =>

@@ -1,4 +1,3 @@
-import { paragraphOf } from './writing.ts';
 import englishHealth from '../languages/en/cluster/health.json';
 import type { BeatFact } from './beat-facts.ts';
 import { catalogue, type Translation } from './catalogue.ts';
@@ -10,6 +9,7 @@ import { namesIn } from './names.ts';
 import type { sentencesIn } from './sentences.ts';
 import { stepsIn } from './steps.ts';
 import { sayWith } from './values.ts';
+import { paragraphOf } from './writing.ts';
 
 /** The sentences and labels of single messages, which are half of a language. */
 export interface FactWords {

@@ -1,4 +1,3 @@
-import { clausesIn, paragraphOf } from './writing.ts';
 import english from '../languages/en/cluster/steps.json';
 import type { BeatFact, BeatFacts, Obstacle } from './beat-facts.ts';
 import { blindnessOf } from './blindness.ts';
@@ -9,6 +8,7 @@ import { speakersIn } from './faults.ts';
 import type { BeatText, Language } from './language.ts';
 import { type Names, selectKey, unknownKindIn } from './names.ts';
 import { type MessagesOf, pick, sayWith, type Values } from './values.ts';
+import { clausesIn, paragraphOf } from './writing.ts';
 
 /** Causes of lost requests that share a sentence once they are over. */
 export const ALIKE: Readonly<Record<string, string>> = {
@@ -135,7 +135,11 @@ export function stepsIn(
     'outside-told': ({ fact }) => {
       const whole = sentence(fact);
       // Its first clause names what is back.
-      return { about: selectKey(fact.say), sentence: whole, summary: clausesIn(whole)[0]?.replace(/[.:。：]$/, '') ?? '' };
+      return {
+        about: selectKey(fact.say),
+        sentence: whole,
+        summary: clausesIn(whole)[0]?.replace(/[.:。：]$/, '') ?? '',
+      };
     },
     'message-told': ({ fact }) => ({ sentence: sentence(fact) }),
 

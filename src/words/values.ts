@@ -1,5 +1,5 @@
-import { withoutStop } from './writing.ts';
 import { type Forms, type Names, selectKey } from './names.ts';
+import { withoutStop } from './writing.ts';
 
 /** A fact as its message gets it: whoever speaks or is spoken to is named in every form. */
 export type Values<Fact> = Fact &

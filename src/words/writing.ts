@@ -26,7 +26,8 @@ export const unbreakable = (text: string): string[] => text.split(BREAK);
 /** Divides a text after each full stop and colon. */
 export const clausesIn = (text: string): string[] => text.split(/(?<=[.:]) |(?<=[。：])(?![”）]|$) ?/);
 
-export const sentencesIn = (text: string): string[] => text.split(/(?<=\.) (?=[A-Z\u4e00-\u9fff])|(?<=。)(?![”）]|$) ?/);
+export const sentencesIn = (text: string): string[] =>
+  text.split(/(?<=\.) (?=[A-Z\u4e00-\u9fff])|(?<=。)(?![”）]|$) ?/);
 
 /** What stands between a sentence and the next one. Full-width punctuation has its own gap. */
 export const spaceAfter = (sentence: string): string => (/[。：；！？][”）]?$/.test(sentence) ? '' : ' ');

@@ -1,6 +1,8 @@
 /** Works out what a scene's colours are in a theme, from the page's own tokens and without a browser. */
+
 import type { Palette } from '../../scene/kit/svg.ts';
 import tokens from '../../scene/kit/tokens.css?raw';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 
 export const THEMES = ['light', 'dark', 'contrast', 'projector'] as const;
 export type Theme = (typeof THEMES)[number];
@@ -12,10 +14,13 @@ export interface Look {
   readonly tokens?: Readonly<Record<string, string>>;
 }
 
+/** An exported file has no page around it whose language would keep a viewer from choosing Japanese shapes. */
+const CHINESE = PAGE_TRANSLATION.code === 'zh' ? "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', " : '';
+
 /** Text is measured in Inter. Where that is missing, these fonts are no wider, so that nothing overlaps. */
 const FONTS = {
-  '--font': "Inter, 'Helvetica Neue', Helvetica, Arial, 'Liberation Sans', Roboto, sans-serif",
-  '--mono': "'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
+  '--font': `Inter, 'Helvetica Neue', Helvetica, Arial, 'Liberation Sans', Roboto, ${CHINESE}sans-serif`,
+  '--mono': `'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', ${CHINESE}monospace`,
 };
 
 export function paletteOf({ theme = 'light', tokens: own }: Look = {}): Palette {

@@ -1,8 +1,9 @@
 /** A scene as an SVG file that needs nothing beside it. Works in a page, in a worker and in Node. */
-import { paragraphOf, withStop } from '../../words/writing.ts';
+
 import { type Caption, captionOf, withCaption } from '../../scene/kit/caption.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { type SvgOptions, sceneToSvg } from '../../scene/kit/svg.ts';
+import { paragraphOf, withStop } from '../../words/writing.ts';
 import { type Look, paletteOf, type Theme } from './palette.ts';
 
 export interface SvgFileOptions extends Omit<SvgOptions, 'palette' | 'darkPalette'>, Pick<Look, 'tokens'> {

@@ -1,6 +1,6 @@
-import { withStop } from '../../words/writing.ts';
 import english from '../../languages/en/homework.json' with { type: 'json' };
 import { catalogue } from '../../words/catalogue.ts';
+import { withStop } from '../../words/writing.ts';
 import type { Doubt, WrongWork } from '../format/calls.ts';
 import { itemsOf } from '../format/homework.ts';
 import type { Lesson } from '../format/lesson.ts';

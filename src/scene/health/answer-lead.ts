@@ -12,8 +12,7 @@ export interface DividedAnswer {
   readonly rest: readonly AnswerLine[];
 }
 
-const lengthOf = (lines: readonly AnswerLine[]): number =>
-  lines.reduce((sum, { text }) => sum + wordCount(text), 0);
+const lengthOf = (lines: readonly AnswerLine[]): number => lines.reduce((sum, { text }) => sum + wordCount(text), 0);
 
 /** The weightiest clause leads, together with the next decisive ones if they fit. Both parts keep the order of time. */
 export function divided(lines: readonly AnswerLine[]): DividedAnswer {

@@ -1,8 +1,9 @@
 /** The most important thing that is true of a cluster now: its first finding, in two or three sentences. */
-import { cellsIn, paragraphOf, withStop} from '../../words/writing.ts';
+
 import type { HealthLine } from '../../model/cluster.ts';
 import { type Diagnosis, type Finding, isOfUsers } from '../../model/protocol/diagnosis.ts';
 import { say } from '../../words/index.ts';
+import { cellsIn, paragraphOf, withStop } from '../../words/writing.ts';
 import type { Situation } from '../kit/scene.ts';
 import { briefOf, causeOf, detailsOf, linkOf } from './finding-text.ts';
 import { summaryOf } from './summary.ts';

@@ -1,9 +1,9 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { SINGLE_FILE_SITE } from '../../single-file/scope.ts';
-import { LANGUAGES } from '../../words/languages.ts';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { isMainPage, SITE, type SitePage, type SitePageId, sitePages } from '../../words/site-pages.ts';
 import { Logo } from './Logo.tsx';
-import { chooseLanguage } from './language.ts';
+import { explainTranslation, LanguageSwitch } from './languages/LanguageSwitch.tsx';
 
 interface SiteMenuProps {
   readonly current: SitePageId;
@@ -14,8 +14,6 @@ interface SiteMenuProps {
 
 /** The site's pages and languages. A page that shows it loads styles/site-menu.css. */
 export function SiteMenu({ current, home, onChoose }: SiteMenuProps): ReactNode {
-  // The build writes this menu too, without a document.
-  const spoken = globalThis.document?.documentElement.lang ?? 'en';
   const pages = sitePages(SINGLE_FILE_SITE !== undefined);
   const link = ({ id, label, address }: SitePage): ReactNode => (
     <a
@@ -43,16 +41,14 @@ export function SiteMenu({ current, home, onChoose }: SiteMenuProps): ReactNode 
       </button>
       <div id="site-pages" popover="auto">
         {pages.map(link)}
-        {spoken !== 'en' && <small>{SITE.machineTranslated}</small>}
+        {PAGE_TRANSLATION.code !== 'en' && (
+          <button type="button" onClick={explainTranslation}>
+            {SITE.machineTranslated}
+          </button>
+        )}
       </div>
       <div className="site-main">{pages.filter(isMainPage).map(link)}</div>
-      <select aria-label={SITE.language} value={spoken} onChange={({ target }) => chooseLanguage(target.value)}>
-        {Object.entries(LANGUAGES).map(([code, name]) => (
-          <option key={code} value={code} lang={code} aria-label={name}>
-            {code.toUpperCase()}
-          </option>
-        ))}
-      </select>
+      <LanguageSwitch />
     </nav>
   );
 }

@@ -1,7 +1,7 @@
 import { MAP_LAYERS, parseLayers, shownLayers } from '../../model/map-layers.ts';
 import { CURRENT_VERSION, isVersion, type KubernetesVersion, VERSIONS } from '../../model/versions/releases.ts';
 import { isViewAddress, VIEW_LIST } from '../../model/view-addresses.ts';
-import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
+import { LANGUAGES, type LanguageCode, languageFor } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
 
 /** One option of a page's address. */
@@ -89,7 +89,10 @@ export const KUBERNETES_VERSION = {
 
 export const LANGUAGE = {
   allowed: TEXT.oneOf(Object.keys(LANGUAGES).join(', ')),
-  read: (lang: string): { readonly lang: LanguageCode } | undefined => (isLanguage(lang) ? { lang } : undefined),
+  read(tag: string): { readonly lang: LanguageCode } | undefined {
+    const lang = languageFor(tag);
+    return lang && { lang };
+  },
   inForce: ({ lang = 'en' }: { readonly lang?: LanguageCode }): string => lang,
 };
 

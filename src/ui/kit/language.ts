@@ -1,24 +1,32 @@
-import { isLanguage, type LanguageCode } from '../../words/languages.ts';
+import { type LanguageCode, languageFor, tagOf } from '../../words/languages.ts';
 import { loadFile } from './load-file.ts';
+import { store, stored } from './stored.ts';
 
 const KEY = 'orrery.language';
 
-/** The one that the address names, which is remembered; else the one from last time. */
+/** The one that the address names, else the one from last time. */
+const chosenLanguage = (): LanguageCode | undefined =>
+  languageFor(new URLSearchParams(location.search).get('lang')) ?? languageFor(stored('localStorage', KEY));
+
+export const rememberLanguage = (code: LanguageCode): void => void store('localStorage', KEY, code);
+
+/** The page's language. One that the address names is remembered. */
 export function wantedLanguage(): LanguageCode {
-  let code = new URLSearchParams(location.search).get('lang');
-  try {
-    if (isLanguage(code)) localStorage.setItem(KEY, code);
-    else code = localStorage.getItem(KEY);
-  } catch {
-    // Where nothing can be stored, the address alone decides.
-  }
-  return isLanguage(code) ? code : 'en';
+  const code = chosenLanguage();
+  if (code !== undefined) rememberLanguage(code);
+  return code ?? 'en';
+}
+
+/** The translation that the browser prefers to English, as long as the reader has chosen no language. */
+export function languageToOffer(): LanguageCode | undefined {
+  const preferred = chosenLanguage() ? undefined : navigator.languages.map(languageFor).find(Boolean);
+  return preferred === 'en' ? undefined : preferred;
 }
 
 /** Brings a language's words from Orrery's folder, with those lessons' phrases; when they do not come, the page stays English. */
 export async function loadLanguage(code: LanguageCode, home: string, lessons: readonly string[] = []): Promise<void> {
   if (code === 'en') return;
-  document.documentElement.lang = code;
+  document.documentElement.lang = tagOf(code);
   const script = `${home}languages/${code}.js`;
   const words = loadFile(script).catch(() => {
     document.documentElement.lang = 'en';

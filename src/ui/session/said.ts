@@ -16,8 +16,5 @@ export function say(session: Session, text: string): void {
   const notice = noticeOf(session);
   clearTimeout(notice.timer);
   session.said.setState({ text });
-  notice.timer = setTimeout(
-    () => session.said.setState({ text: undefined }),
-    FOUND_MS + WORD_MS * wordCount(text),
-  );
+  notice.timer = setTimeout(() => session.said.setState({ text: undefined }), FOUND_MS + WORD_MS * wordCount(text));
 }

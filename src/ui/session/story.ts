@@ -1,8 +1,8 @@
-import { wordCount } from '../../words/writing.ts';
 import { prefersReducedMotion } from '../../client/client.ts';
 import type { StoryEvent } from '../../model/channel/source.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
+import { wordCount } from '../../words/writing.ts';
 import { perSession } from './per-session.ts';
 import { type Pace, preferences } from './preferences.ts';
 import { seek } from './seek.ts';

@@ -1,8 +1,9 @@
 /** The API server above a node, and the three processes on the node that do its work. */
-import { listed } from '../../../words/lists.ts';
+
 import { hostOf } from '../../../model/machines/address.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
+import { listed } from '../../../words/lists.ts';
 import { ACTING_SURFACE, BAD, BAD_SURFACE, BRAND, FAINT, INK, LINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { ABSENT, acting, CARD, DOWN, ground } from '../../kit/drawing/boxes.ts';
 import {

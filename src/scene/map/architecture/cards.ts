@@ -1,7 +1,7 @@
 /** What all components share: a card with a tile and a name, and a switch. */
 
-import { unbreakable } from '../../../words/writing.ts';
 import { type ArchitecturePart, CHOSEN_PART } from '../../../model/architecture.ts';
+import { unbreakable } from '../../../words/writing.ts';
 import {
   ACTING_SURFACE,
   BAD,

@@ -1,7 +1,7 @@
 /** The control plane: the API server, its clients above it, and etcd below it. */
 
-import { listed } from '../../../words/lists.ts';
 import { viewOf } from '../../../model/views/components.ts';
+import { listed } from '../../../words/lists.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, ON_BRAND, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
 import { controllerTitle } from '../../kit/controllers.ts';
 import { bottom, centre, inset, point, type Rect, right } from '../../kit/geometry.ts';

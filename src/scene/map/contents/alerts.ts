@@ -1,10 +1,10 @@
 /** What is broken, and would not be seen otherwise. */
 
-import { listed } from '../../../words/lists.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import type { ActiveFault } from '../../../model/state/faults.ts';
 import { brokenText } from '../../../words/first-words.ts';
+import { listed } from '../../../words/lists.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { AGENTS_OF_FAULTS } from '../../kit/wires.ts';

@@ -1,3 +1,4 @@
+import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
 import styles from './Compare.module.css';
 import { TEXT } from './text.ts';
 
@@ -7,6 +8,7 @@ export function NoComparison() {
     <main className={styles.lost}>
       <p>{TEXT.noComparison}</p>
       <a href="./index.html">{TEXT.open}</a>
+      <LanguageSwitch />
     </main>
   );
 }

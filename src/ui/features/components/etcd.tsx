@@ -1,9 +1,9 @@
-import { inUnit } from '../../../words/duration.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { EtcdMember, EtcdView } from '../../../model/views/etcd.ts';
 import type { Mirror } from '../../../replay/mirror/mirror.ts';
+import { inUnit } from '../../../words/duration.ts';
 import { useSession } from '../../session/context.ts';
 import { isLeading, shownOf } from '../../session/processes.ts';
 import { useSecond } from '../../session/use-slow.ts';

@@ -1,10 +1,10 @@
-import { withStop } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { groupsOf } from '../../../own-app/report/groups.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { type Verdict, verdictOf } from '../../../own-app/report/verdict.ts';
 import { MARKS, TEXT } from '../../../own-app/report/words.ts';
+import { withStop } from '../../../words/writing.ts';
 import styles from './Answers.module.css';
 import { Prose, ProseList } from './Prose.tsx';
 import { PAGE } from './text.ts';

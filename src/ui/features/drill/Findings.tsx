@@ -1,9 +1,9 @@
-import { paragraphOf } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { Survey } from '../../../model/drill/survey.ts';
 import type { Finding } from '../../../own-app/report/findings.ts';
 import { patchOf } from '../../../own-app/report/patch.ts';
 import { TEXT } from '../../../own-app/report/words.ts';
+import { paragraphOf } from '../../../words/writing.ts';
 import { useSession } from '../../session/context.ts';
 import { CopyButton } from './CopyButton.tsx';
 import page from './Drill.module.css';

@@ -1,10 +1,10 @@
-import { paragraphOf } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { type DrillRow, isQuiet } from '../../../model/drill/rows.ts';
 import { wordsOfRow } from '../../../own-app/report/costs.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { TEXT } from '../../../own-app/report/words.ts';
+import { paragraphOf } from '../../../words/writing.ts';
 import styles from './Drill.module.css';
 import { Prose } from './Prose.tsx';
 import { Axis, Strip } from './Strip.tsx';

@@ -1,10 +1,10 @@
-import { paragraphOf, withStop } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { DrillRow } from '../../../model/drill/rows.ts';
 import type { Survey } from '../../../model/drill/survey.ts';
 import { wordsOfRow } from '../../../own-app/report/costs.ts';
 import { Namer } from '../../../own-app/report/names.ts';
 import { plain } from '../../../own-app/report/words.ts';
+import { paragraphOf, withStop } from '../../../words/writing.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './Drill.module.css';
 import { watch } from './store.ts';

@@ -1,7 +1,7 @@
-import { listed } from '../../../words/lists.ts';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { faultWords } from '../../../words/index.ts';
+import { listed } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';

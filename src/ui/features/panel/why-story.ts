@@ -1,6 +1,6 @@
-import { inUnit } from '../../../words/duration.ts';
 import type { Cause, CauseEnd } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
+import { inUnit } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 
 /** One line of the story of how something came to be. */

@@ -28,7 +28,8 @@ export class CommandLine {
     Tab: () => void this.complete(),
     '^a': () => this.set('', this.input.value),
     '^c': () => this.send('\x03'),
-    '^d': () => (this.input.value === '' ? type(this.session, '\x04') : this.set(this.before, this.after.replace(/^./u, ''))),
+    '^d': () =>
+      this.input.value === '' ? type(this.session, '\x04') : this.set(this.before, this.after.replace(/^./u, '')),
     '^e': () => this.set(this.input.value),
     '^k': () => this.set(this.before),
     '^l': () => this.screen.xterm.clear(),

@@ -55,3 +55,9 @@ it('moves the columns of a table closer together, as far as it takes and only if
   expect(squeezed(table, 28)).toBe(table);
   expect(painted('web 1/1 Running 0')).not.toBe('web 1/1 Running 0');
 });
+
+it('counts two cells for a Chinese character, in output and in what is typed', () => {
+  expect(folded('商店打不开了，请看 shop.yaml', 12)).toBe('商店打不开\n了，请看\nshop.yaml');
+  expect(broken('你好ab你好', 2, 7)).toBe('你好a\nb你好');
+  expect(broken('你好你好', 2, 7)).toBe('你好\n你好');
+});

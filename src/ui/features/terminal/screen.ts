@@ -1,6 +1,6 @@
-import { cellsIn } from '../../../words/writing.ts';
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
+import { cellsIn } from '../../../words/writing.ts';
 import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../kit/colours.ts';

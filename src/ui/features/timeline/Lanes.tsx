@@ -1,6 +1,6 @@
-import { withoutStop } from '../../../words/writing.ts';
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useRef, useState } from 'react';
 import { say } from '../../../words/index.ts';
+import { withoutStop } from '../../../words/writing.ts';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,8 +1,8 @@
-import { inUnit } from '../../../words/duration.ts';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { Span } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { componentName } from '../../../scene/kit/components.ts';
+import { inUnit } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { pointOut } from '../../session/point-out.ts';

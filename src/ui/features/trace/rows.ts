@@ -1,7 +1,7 @@
 import type { Span } from '../../../model/cluster.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { componentOf } from '../../../model/machines/address.ts';
-import { durationText, inUnit} from '../../../words/duration.ts';
+import { durationText, inUnit } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 
 /** `0`, `3.2 ms`, `180 ms`, `4.1 s`. */

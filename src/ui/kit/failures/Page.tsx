@@ -1,5 +1,5 @@
-import { leaveKeysToInputMethods } from '../composing.ts';
 import { type ReactNode, StrictMode } from 'react';
+import { leaveKeysToInputMethods } from '../composing.ts';
 import { Boundary, MissingScriptNotice } from './Boundary.tsx';
 import { StorageNotice } from './StorageNotice.tsx';
 import { TEXT } from './text.ts';

@@ -1,7 +1,8 @@
 /** The build renders this into the pages of Learn, and can load no CSS module there. */
-import { paragraphOf } from '../../../words/writing.ts';
+
 import { type ReactNode, useLayoutEffect } from 'react';
 import { createStore, useStore } from 'zustand';
+import { paragraphOf } from '../../../words/writing.ts';
 import { unsavedWork, type Work } from '../unsaved.ts';
 import { TEXT } from './text.ts';
 

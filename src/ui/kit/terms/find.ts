@@ -1,5 +1,5 @@
-import { asWord } from '../../../words/writing.ts';
 import type { Glossary } from '../../../words/language.ts';
+import { asWord } from '../../../words/writing.ts';
 
 /** A piece of a text; `term` is its entry in the glossary. */
 export interface Piece {

@@ -1,6 +1,5 @@
 /** A student's homework on the page: it is opened, kept after every change, and handed in. */
 
-import { withStop } from '../../../words/writing.ts';
 import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../lessons/format/homework.ts';
 import { isPrediction } from '../../../lessons/format/stop-kinds.ts';
 import { fileNameOf } from '../../../lessons/homework/file-name.ts';
@@ -8,6 +7,7 @@ import { totalOf } from '../../../lessons/homework/gradebook.ts';
 import { beforeGoingTo, handInOf, withLaterStops } from '../../../lessons/homework/hand-in.ts';
 import { readHomework } from '../../../lessons/read/read-homework.ts';
 import { fromPayload } from '../../../runs/file/payload.ts';
+import { withStop } from '../../../words/writing.ts';
 import type { Backup } from '../../kit/backup/backup.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { reportSaving } from '../../kit/unsaved.ts';

@@ -1,7 +1,7 @@
-import { paragraphOf, withStop } from '../../../words/writing.ts';
 import { useId } from 'react';
 import { DONT_KNOW, type Question } from '../../../lessons/format/lesson.ts';
 import { MISCONCEPTIONS } from '../../../lessons/format/misconceptions.ts';
+import { paragraphOf, withStop } from '../../../words/writing.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Prose } from '../../kit/Prose.tsx';
 import styles from './lesson.module.css';

@@ -1,7 +1,5 @@
 /** Chooses the title, the picture and the sentences for something that was done in a run. */
 
-import { listed } from '../../../words/lists.ts';
-import { paragraphOf } from '../../../words/writing.ts';
 import english from '../../../languages/en/recorded-slide.json';
 import type { DraftedStop } from '../../../lessons/format/calls.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
@@ -11,6 +9,8 @@ import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/index.ts';
+import { listed } from '../../../words/lists.ts';
+import { paragraphOf } from '../../../words/writing.ts';
 
 type Steps = DraftedStop['steps'];
 

@@ -1,10 +1,10 @@
 /** Tells the reader what of their own work a step's preparation has taken away, and why. */
 
-import { paragraphOf } from '../../../words/writing.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { isAbout } from '../../../lessons/format/references.ts';
 import type { Visit } from '../../../lessons/walk/visits.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { paragraphOf } from '../../../words/writing.ts';
 import { TEXT } from './off-script-text.ts';
 
 /** `visits` end with that of the stop. In homework nothing is named, because finding it may be the task. */

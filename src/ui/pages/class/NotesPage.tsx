@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
 import { optionsOf } from '../../kit/options.tsx';
 import {
   type FromNotes,
@@ -61,6 +62,7 @@ export function NotesPage() {
           {notes?.room !== undefined && <p role="status">{notes.room}</p>}
         </div>
         <Clock plan={notes?.plan} />
+        <LanguageSwitch />
       </header>
       {notes === undefined ? (
         <main className={styles.empty}>{NOTES.gone}</main>

@@ -4,6 +4,7 @@ import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Logo } from '../../kit/Logo.tsx';
+import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { Poll } from '../../lessons/teach/Poll.tsx';
 import type { Asked, TeachersScreen } from '../../lessons/teach/scene.ts';
@@ -56,6 +57,7 @@ export function StudentPage() {
             {STUDENT.explore}
           </Button>
         )}
+        <LanguageSwitch />
       </header>
       <div className={styles.columns}>
         <main className={styles.stage}>

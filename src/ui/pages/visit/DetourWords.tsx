@@ -1,6 +1,6 @@
-import { spaceAfter } from '../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { spaceAfter } from '../../../words/writing.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { detourNarrationOf } from './detour-narration.ts';
@@ -12,7 +12,9 @@ export default function DetourWords(): ReactNode {
   const { lead, rest } = detourNarrationOf(mirror, useDiagnosis());
   return (
     <p>
-      <b>{lead}</b>{spaceAfter(lead)}<span aria-live="off">{rest}</span>
+      <b>{lead}</b>
+      {spaceAfter(lead)}
+      <span aria-live="off">{rest}</span>
     </p>
   );
 }

@@ -1,4 +1,3 @@
-import { spaceAfter } from '../../../words/writing.ts';
 import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
@@ -13,6 +12,7 @@ import { comingText, type Sentence, sentenceOf, waitText, writtenSentence } from
 import { unclipped } from '../../../words/clipped.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/first-words.ts';
+import { spaceAfter } from '../../../words/writing.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { useMedia } from '../../kit/use-media.ts';
@@ -138,7 +138,7 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
   <p className={styles.idle}>
     <span>
       <Named text={lead} />
-{spaceAfter(lead)}
+      {spaceAfter(lead)}
     </span>
     <span>
       <Named text={rest} />
@@ -155,7 +155,7 @@ function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): Reac
       {shown.map(({ text, objects, isDecisive }) => (
         <span key={text} data-decisive={isDecisive}>
           <Named text={text} objects={objects} />
-{spaceAfter(text)}
+          {spaceAfter(text)}
         </span>
       ))}
       {shown.length < lines.length && (
@@ -203,7 +203,7 @@ function Lines({ sentence: { beat, lines: short, numbered }, isComing, isUnderWa
             actor={i === 0 ? component : undefined}
             objects={beat?.objects}
           />
-{spaceAfter(text)}
+          {spaceAfter(text)}
         </span>
       ))}
     </p>

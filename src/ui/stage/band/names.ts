@@ -1,11 +1,12 @@
 /** A sentence repeats the colours of the things that it names: an app's hue, and blue for the component that acts. */
-import { asWord } from '../../../words/writing.ts';
+
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Apps, type KeptColours } from '../../../scene/kit/apps.ts';
 import { BRAND } from '../../../scene/kit/colours.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import type { Colour } from '../../../scene/kit/scene.ts';
+import { asWord } from '../../../words/writing.ts';
 
 export interface Name {
   readonly pattern: RegExp;
@@ -18,7 +19,8 @@ export interface Piece {
 }
 
 /** "node controller", "Node-Controller", "controlador de nodos" and "Job 控制器", but not "The controller". */
-const CONTROLLER = /(?!The |A )\b[A-Za-z]+ controller\b(?! manager)|[A-Za-z]+-Controller\b|controlador de \p{L}+|(?:[A-Za-z]+ |节点)?控制器/u;
+const CONTROLLER =
+  /(?!The |A )\b[A-Za-z]+ controller\b(?! manager)|[A-Za-z]+-Controller\b|controlador de \p{L}+|(?:[A-Za-z]+ |节点)?控制器/u;
 
 /** `web` is no name in `web:80` either. */
 const whole = (source: string, flags = ''): RegExp => new RegExp(`${asWord(source)}(?!:\\w)`, `u${flags}`);

@@ -1,9 +1,9 @@
-import { listed } from '../../../words/lists.ts';
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { sideOfPart } from '../../../model/state/links.ts';
 import { type Point, pathOf, svgPath } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
+import { listed } from '../../../words/lists.ts';
 import { TEXT } from '../../kit/fault-text.ts';
 import { useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';

@@ -1,6 +1,6 @@
-import { listed } from '../../../words/lists.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { sideOfPart } from '../../../model/state/links.ts';
+import { listed } from '../../../words/lists.ts';
 import { TEXT } from '../../kit/active-fault-text.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { drawingStore, press, type Side } from '../../session/partition-drawing.ts';

@@ -1,4 +1,3 @@
-import { paragraphOf } from '../../../../words/writing.ts';
 import { isAddOn } from '../../../../model/apps/add-ons.ts';
 import { knownOf, workloadsIn } from '../../../../model/apps/app-map.ts';
 import { callId } from '../../../../model/apps/calls.ts';
@@ -8,6 +7,7 @@ import { idlePoliciesIn } from '../../../../model/network/network-policies.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { storeOf } from '../../../../model/objects/object-store.ts';
 import { DNS, INTERNET } from '../../../../model/pictures/reach.ts';
+import { paragraphOf } from '../../../../words/writing.ts';
 import { BAD, CANVAS, GOOD, INK, SOFT } from '../../../kit/colours.ts';
 import { centre, inset, point, rect } from '../../../kit/geometry.ts';
 import { sharedPrefixOf, shortNameOf } from '../../../kit/prefix.ts';

@@ -1,7 +1,8 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
-import { withStop } from '../../../../words/writing.ts';
+
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { withStop } from '../../../../words/writing.ts';
 import { BRAND, GOOD, OUTLINE } from '../../../kit/colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { arrow } from '../../../kit/sheet/marks.ts';

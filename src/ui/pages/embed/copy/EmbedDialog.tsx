@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { toPayload } from '../../../../runs/file/payload.ts';
+import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
@@ -48,7 +49,7 @@ function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
   const view = useView((state) => state.address);
   const layers = useView((state) => state.choices.layers);
   const { telling } = preferences.getState();
-  const { lang } = document.documentElement;
+  const lang = PAGE_TRANSLATION.code;
   const story = {
     ...(first > 0 && { from: parts[first]?.from }),
     ...(last < parts.length - 1 && { to: parts[last]?.to }),

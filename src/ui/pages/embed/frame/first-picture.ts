@@ -3,7 +3,7 @@ import { fromPayload } from '../../../../runs/file/payload.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 import type { EmbedOptions } from '../options.ts';
 import { PICTURED_WORKERS, readPicture, type Still, stillLayoutFor } from '../picture.ts';
-import { FRAME_WORDS } from '../poster/words.ts';
+import { frameWords } from '../poster/words.ts';
 
 const USUAL_WORKERS = 3;
 
@@ -16,8 +16,8 @@ async function builtPicture(name: string, { lang }: EmbedOptions): Promise<Still
 }
 
 /** Of a story that nobody has pictured: the architecture, and no word of what happens in it. */
-export function plainPicture({ lang }: EmbedOptions): Still {
-  const { title, invitation } = FRAME_WORDS[lang];
+export function plainPicture(): Still {
+  const { title, invitation } = frameWords();
   return readPicture({ title, lead: invitation });
 }
 
@@ -26,15 +26,15 @@ export async function firstPicture(options: EmbedOptions): Promise<Still> {
   const { picture, run, lesson, scenario } = options;
   if (run !== undefined) await fromPayload(run, 'run');
   if (picture !== undefined) return readPicture(JSON.parse(await fromPayload(picture, 'picture')));
-  if ((run ?? lesson) === undefined) return (await builtPicture(scenario, options)) ?? plainPicture(options);
+  if ((run ?? lesson) === undefined) return (await builtPicture(scenario, options)) ?? plainPicture();
   // A lesson's name or address is no payload, and the player reports a damaged one.
   const text = await fromPayload(lesson ?? '', 'lesson').catch(() => undefined);
-  if (text === undefined) return plainPicture(options);
+  if (text === undefined) return plainPicture();
   const only = firstShowIn(text);
   const workers = PICTURED_WORKERS.find((count) => count === workersIn(text));
   const parts = only === undefined || showsControlPlane(only) ? 'empty' : 'workers';
   const empty = workers === undefined ? undefined : await builtPicture(`${parts}-${workers}`, options);
-  return { ...plainPicture(options), only, drawings: empty?.drawings };
+  return { ...plainPicture(), only, drawings: empty?.drawings };
 }
 
 /** The first `show` in a lesson's YAML or JSON. The frame has no YAML parser before Play. */

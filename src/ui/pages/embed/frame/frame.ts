@@ -1,9 +1,11 @@
 import { toPayload } from '../../../../runs/file/payload.ts';
+import { tagOf } from '../../../../words/languages.ts';
+import { loadFile } from '../../../kit/load-file.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
 import { readPicture, type Still } from '../picture.ts';
 import type { Bookmark, Player } from '../player-api.ts';
 import { type Poster, posterOf } from '../poster/poster.ts';
-import { FRAME_WORDS, type FrameWords } from '../poster/words.ts';
+import { type FrameWords, frameWords } from '../poster/words.ts';
 import { type Command, heightFor } from '../protocol.ts';
 import { showAccent, showTheme } from './colours.ts';
 import { firstPicture, plainPicture } from './first-picture.ts';
@@ -24,16 +26,17 @@ interface Rested {
 /** Shows the still picture of an embed, and plays it when it is asked to. */
 export async function openFrame(asked: EmbedOptions): Promise<void> {
   let options = asked;
-  document.documentElement.lang = options.lang;
+  document.documentElement.lang = tagOf(options.lang);
   showTheme(options.theme, options.background);
   if (options.accent !== undefined) showAccent(options.accent);
   addEventListener('hashchange', () => location.reload());
   const rested = takeRested();
+  if (options.lang !== 'en') await loadFile(`./languages/${options.lang}-embed.js`).catch(() => {});
   try {
     if (options.yaml !== undefined) options = { ...options, lesson: await toPayload(options.yaml, 'lesson') };
     new Frame(options, rested ?? { picture: await firstPicture(options) }).open(options.autoplay && !rested);
   } catch (error) {
-    new Frame(options, { picture: plainPicture(options) }).open(false).fail(error);
+    new Frame(options, { picture: plainPicture() }).open(false).fail(error);
   }
 }
 
@@ -62,7 +65,7 @@ class Frame {
   constructor(options: EmbedOptions, first: Rested) {
     this.#options = options;
     this.#first = first;
-    this.#words = FRAME_WORDS[options.lang];
+    this.#words = frameWords();
     this.#poster = posterOf({
       picture: first.picture,
       words: this.#words,

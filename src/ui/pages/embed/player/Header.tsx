@@ -6,7 +6,7 @@ import { stopOf } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useDrawnView } from '../../../session/selectors.ts';
 import type { EmbedOptions } from '../options.ts';
-import { FRAME_WORDS } from '../poster/words.ts';
+import { frameWords } from '../poster/words.ts';
 import { TEXT } from '../text.ts';
 import type { Director } from './director.ts';
 import styles from './Embed.module.css';
@@ -24,7 +24,7 @@ export function Header({ director, options }: { readonly director: Director; rea
           {TEXT.restart}
         </Button>
       ) : (
-        <p>{invites ? FRAME_WORDS[options.lang].touch : show.title}</p>
+        <p>{invites ? frameWords().touch : show.title}</p>
       )}
       <OpenLink options={options} />
     </div>

@@ -3,7 +3,7 @@ import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
 import type { EmbedOptions } from '../options.ts';
 import { sketchOf } from '../poster/poster.ts';
-import { FRAME_WORDS } from '../poster/words.ts';
+import { frameWords } from '../poster/words.ts';
 import styles from './Embed.module.css';
 import { pictureNow } from './events.ts';
 
@@ -17,7 +17,7 @@ export default function Sketch({ title, options }: { readonly title: string; rea
       const picture = pictureNow(session, title);
       if (JSON.stringify(picture) === drawn) return;
       drawn = JSON.stringify(picture);
-      element.current?.replaceChildren(sketchOf(picture, FRAME_WORDS[options.lang], options.caption).stage);
+      element.current?.replaceChildren(sketchOf(picture, frameWords(), options.caption).stage);
     };
     const stops = [session.playback, session.story, lessonStore(session)].map((store) => store.subscribe(draw));
     draw();

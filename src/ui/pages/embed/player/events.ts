@@ -1,6 +1,6 @@
-import { paragraphOf } from '../../../../words/writing.ts';
 import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { beatText, say } from '../../../../words/index.ts';
+import { paragraphOf } from '../../../../words/writing.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
 import type { Still } from '../picture.ts';

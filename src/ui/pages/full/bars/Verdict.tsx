@@ -1,7 +1,7 @@
-import { paragraphOf } from '../../../../words/writing.ts';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Finding } from '../../../../model/protocol/diagnosis.ts';
 import { sentencesOf } from '../../../../scene/health/at-rest.ts';
+import { paragraphOf } from '../../../../words/writing.ts';
 import AtRest from '../../../features/health/AtRest.tsx';
 import { useProspect } from '../../../session/diagnosis/use-prospect.ts';
 import { type AtRestProps, Named } from '../../../stage/Diagram.tsx';

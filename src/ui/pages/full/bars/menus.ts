@@ -1,11 +1,14 @@
 /** The menus of the upper bar. */
+
 import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
+import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
 import { actionItems, runAction } from '../../../features/actions/actions.ts';
 import { chooseLanguage } from '../../../kit/language.ts';
+import { explainTranslation } from '../../../kit/languages/LanguageSwitch.tsx';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { PHONE } from '../../../kit/use-media.ts';
 import { leaveForFreePlay } from '../../../session/follow-calls.ts';
@@ -46,9 +49,10 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     id: code,
     label,
     hint: code === 'en' ? undefined : SITE.machineTranslated,
-    checked: code === document.documentElement.lang,
+    checked: code === PAGE_TRANSLATION.code,
     run: () => chooseLanguage(code),
   }));
+  const about = { id: 'translation', label: SITE.aboutTranslation, run: explainTranslation };
   const credit = { id: 'credit', label: TEXT.menu.credit, run: () => void open('https://reactflow.dev/') };
   return [
     ...under(SITE.menu, pageItems(session)),
@@ -57,7 +61,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     ...under(TEXT.menu.lessons, actions(['make-lesson', 'open-lesson'])),
     ...under(TEXT.menu.page, [...actions(['keys', 'report'], ['present']), credit]),
     ...under(TEXT.theme, themes),
-    ...under(SITE.language, languages),
+    ...under(SITE.language, PAGE_TRANSLATION.code === 'en' ? languages : [...languages, about]),
   ];
 }
 

@@ -1,6 +1,5 @@
 /** Everything that the search box finds. */
 
-import { unbreakable } from '../../../../words/writing.ts';
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course/course.ts?titles';
 import { phrase } from '../../../../lessons/format/overlay.ts';
@@ -9,6 +8,7 @@ import { search } from '../../../../model/objects/search.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import { faultWords } from '../../../../words/index.ts';
+import { unbreakable } from '../../../../words/writing.ts';
 import { ACTIONS } from '../../../features/actions/actions.ts';
 import { addItems } from '../../../features/free-play/add-items.ts';
 import { openPicture } from '../../../features/pictures/open.ts';

@@ -1,7 +1,7 @@
-import { withoutStop } from '../../../../words/writing.ts';
 import english from '../../../../languages/en/app.json';
 import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
+import { withoutStop } from '../../../../words/writing.ts';
 
 const MESSAGES = catalogue('app', english);
 

@@ -1,11 +1,11 @@
 /** The top of a slide: its sentence, and below that the task, the command or the right answer. */
 
-import { withStop } from '../../../../words/writing.ts';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { waitText } from '../../../../scene/kit/sentence.ts';
+import { withStop } from '../../../../words/writing.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { Prose } from '../../../kit/Prose.tsx';
 import { Goal } from '../../../lessons/player/Goal.tsx';

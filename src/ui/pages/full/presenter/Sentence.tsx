@@ -1,8 +1,8 @@
-import { spaceAfter } from '../../../../words/writing.ts';
 import type { ReactNode } from 'react';
 import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
+import { spaceAfter } from '../../../../words/writing.ts';
 import { inTurns, Prose } from '../../../kit/Prose.tsx';
 import { Named } from '../../../stage/Diagram.tsx';
 import styles from './slide.module.css';
@@ -24,7 +24,7 @@ export function Sentence({ lead, rest, awaited, objects }: SentenceProps): React
       <span className={awaited === 'all' ? styles.awaited : undefined}>
         {lead && <Prose text={lead} plain={named} />}
       </span>
-{spaceAfter(lead ?? '')}
+      {spaceAfter(lead ?? '')}
       {rest && (
         <span className={styles.rest} style={awaited ? { visibility: 'hidden' } : undefined}>
           {named(rest)}

@@ -40,7 +40,7 @@ export class Dock {
   #size = 0;
 
   constructor(root: ShadowRoot, options: LabOptions, ofSite: SiteWords) {
-    const words = { ...ofSite, ...DOCK_WORDS[options.lang] };
+    const words = { ...DOCK_WORDS, ...ofSite };
     this.#options = options;
     this.#words = words;
     const edge = element('div', { className: 'edge', role: 'separator', tabIndex: 0, ariaLabel: words.resize });

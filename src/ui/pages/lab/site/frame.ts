@@ -1,4 +1,5 @@
 /** The panel's frame. It needs no page on Orrery's server, because CDNs serve HTML as plain text. */
+import { tagOf } from '../../../../words/languages.ts';
 import type { LabFrame, LabSite } from '../api.ts';
 import { element } from './dom.ts';
 import type { LabOptions } from './options.ts';
@@ -20,7 +21,7 @@ export function frameFor(site: LabSite, { home, lang }: LabOptions, title: strin
   // What a cluster's app answers is shown in a further frame, which must not be able to go anywhere.
   const policy = `<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`;
   const head = `${policy}<title>${title}</title>${files.map((file) => tagOf(file).outerHTML).join('')}`;
-  const srcdoc = `<!doctype html><html lang="${lang}"><head>${head}</head><body><div id="root"></div></body></html>`;
+  const srcdoc = `<!doctype html><html lang="${tagOf(lang)}"><head>${head}</head><body><div id="root"></div></body></html>`;
   const frame = Object.assign(element('iframe', { title, srcdoc }), { site });
   frame.onload = () => {
     if (!('openPlayer' in (frame.contentWindow as object)))

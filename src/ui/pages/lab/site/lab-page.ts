@@ -10,7 +10,7 @@ import { button, element, sheetOf } from './dom.ts';
 import rules from './lab.css?inline';
 import type { LabOptions } from './options.ts';
 import { type BlockReader, readerFor, USUAL_READER } from './reader.ts';
-import { SITE_WORDS, type SiteWords } from './words.ts';
+import type { SiteWords } from './words.ts';
 
 const isDarkAt = (around: Element): boolean => isLight(channelsOf(getComputedStyle(around).color));
 
@@ -31,10 +31,10 @@ export class LabPage {
   /** Blocks get no buttons until the settings have been read. */
   #reader: BlockReader | undefined;
 
-  constructor(options: LabOptions) {
+  constructor(options: LabOptions, words: SiteWords) {
     const styles = sheetOf(rules);
     this.#options = options;
-    this.#words = SITE_WORDS[options.lang];
+    this.#words = words;
     this.#bars = new Bars(
       this.#words,
       styles,

@@ -1,6 +1,8 @@
 /** `lab.js`, which turns the site that loads it into a lab. docs/authors/labs.md describes it. */
+import { loadFile } from '../../../kit/load-file.ts';
 import { LabPage } from './lab-page.ts';
 import { optionsOf } from './options.ts';
+import { SITE_WORDS, type SiteWords } from './words.ts';
 
 /** A site's scripts change a page in bursts. */
 const SCAN_AFTER_MS = 60;
@@ -8,8 +10,11 @@ const SCAN_AFTER_MS = 60;
 const LOCAL_HOST =
   /^(localhost|127(\.\d+){3}|0\.0\.0\.0|172\.18\.0\.\d+|192\.168\.49\.\d+|.*\.(localhost|local|test|nip\.io|sslip\.io))$/;
 
-function start(script: HTMLScriptElement): void {
-  const lab = new LabPage(optionsOf(script));
+async function start(script: HTMLScriptElement): Promise<void> {
+  const options = optionsOf(script);
+  const { home, lang } = options;
+  if (lang !== 'en') await loadFile(`${home}languages/${lang}-lab.js`).catch(() => {});
+  const lab = new LabPage(options, scope.orreryLabWords ?? SITE_WORDS);
   let isPlanned = false;
   const scanSoon = (): void => {
     if (isPlanned) return;
@@ -40,11 +45,11 @@ function followLink(lab: LabPage, event: MouseEvent): void {
 }
 
 const script = document.currentScript as HTMLScriptElement;
-const scope = window as { hasOrreryLab?: boolean };
+const scope = window as { hasOrreryLab?: boolean; orreryLabWords?: SiteWords };
 
 // Instant navigation runs a page's scripts again.
 if (!scope.hasOrreryLab) {
   scope.hasOrreryLab = true;
   if (document.readyState === 'loading') addEventListener('DOMContentLoaded', () => start(script));
-  else start(script);
+  else void start(script);
 }

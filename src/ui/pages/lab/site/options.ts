@@ -1,6 +1,5 @@
 /** What the script's tag says, and where the site begins. */
-import type { LanguageCode } from '../../../../words/languages.ts';
-import { SITE_WORDS } from './words.ts';
+import { type LanguageCode, languageFor } from '../../../../words/languages.ts';
 
 export interface LabOptions {
   /** Orrery's folder. */
@@ -18,13 +17,12 @@ export function optionsOf(script: HTMLScriptElement): LabOptions {
   const option = (name: string): string | undefined => searchParams.get(name) ?? script.dataset[name];
   const root = new URL(option('root')?.replace(/\/?$/, '/') ?? rootOfSite(), location.href);
   const settings = option('settings');
-  const lang = (option('lang') ?? document.documentElement.lang).slice(0, 2);
   return {
     home: new URL('.', script.src).href,
     root,
     key: `orrery.lab ${root.pathname} ${option('name') ?? ''}`,
     settings: settings && new URL(settings, root).href,
-    lang: lang in SITE_WORDS ? (lang as LanguageCode) : 'en',
+    lang: languageFor(option('lang') ?? document.documentElement.lang) ?? 'en',
   };
 }
 

@@ -1,7 +1,9 @@
 /** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
+
 import { type CSSProperties, type ReactNode, useRef } from 'react';
 import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Icon } from '../../../kit/icons.tsx';
+import { LanguageSwitch } from '../../../kit/languages/LanguageSwitch.tsx';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
@@ -78,6 +80,7 @@ export function Frame({
             <Icon name="book" />
           </a>
         )}
+        <LanguageSwitch />
         <EarlierVersion />
       </header>
       <div ref={page} className={styles.page}>

@@ -1,5 +1,6 @@
 import { type AnimationEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Drawing } from '../../../../scene/figure/drawing.ts';
+import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { lessonStore } from '../../../lessons/player/store.ts';
@@ -17,7 +18,7 @@ export function Still({ id }: { readonly id: string }): ReactNode {
     const layout = matchMedia(STACKED).matches ? 'narrow' : 'wide';
     const isWaiting = (): boolean => lessonStore(session).getState().visits.length === 0;
     const show = (): void => setDrawing(isWaiting() ? (globalThis as StillScope).lessonStill : undefined);
-    if (isWaiting()) loadFile(stillScriptOf(id, document.documentElement.lang, layout)).then(show, () => {});
+    if (isWaiting()) loadFile(stillScriptOf(id, PAGE_TRANSLATION.code, layout)).then(show, () => {});
   }, [session, id]);
   if (drawing === undefined) return null;
   const leave = ({ target, currentTarget }: AnimationEvent): void => {
