@@ -1,4 +1,4 @@
-import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
+import { LanguageSwitch } from '../../kit/LanguageSwitch.tsx';
 import styles from './Compare.module.css';
 import { TEXT } from './text.ts';
 

@@ -12,7 +12,7 @@ export function renderPage(root: Element, page: ReactNode): void {
   const offered = window === window.top ? languageToOffer() : undefined;
   // The page is whole without the offer.
   if (offered)
-    import('../languages/LanguageOffer.tsx').then(
+    import('../LanguageOffer.tsx').then(
       ({ open }) => open(offered),
       () => {},
     );

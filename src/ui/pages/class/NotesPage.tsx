@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { createImmerStore } from '../../kit/immer-store.ts';
-import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
+import { LanguageSwitch } from '../../kit/LanguageSwitch.tsx';
 import { optionsOf } from '../../kit/options.tsx';
 import {
   type FromNotes,

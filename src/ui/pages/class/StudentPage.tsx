@@ -4,7 +4,7 @@ import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Logo } from '../../kit/Logo.tsx';
-import { LanguageSwitch } from '../../kit/languages/LanguageSwitch.tsx';
+import { LanguageSwitch } from '../../kit/LanguageSwitch.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { Poll } from '../../lessons/teach/Poll.tsx';
 import type { Asked, TeachersScreen } from '../../lessons/teach/scene.ts';

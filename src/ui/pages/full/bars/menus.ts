@@ -8,7 +8,7 @@ import { LANGUAGES } from '../../../../words/languages.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
 import { actionItems, runAction } from '../../../features/actions/actions.ts';
 import { chooseLanguage } from '../../../kit/language.ts';
-import { explainTranslation } from '../../../kit/languages/LanguageSwitch.tsx';
+import { explainTranslation } from '../../../kit/LanguageSwitch.tsx';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { PHONE } from '../../../kit/use-media.ts';
 import { leaveForFreePlay } from '../../../session/follow-calls.ts';

@@ -3,7 +3,7 @@
 import { type CSSProperties, type ReactNode, useRef } from 'react';
 import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Icon } from '../../../kit/icons.tsx';
-import { LanguageSwitch } from '../../../kit/languages/LanguageSwitch.tsx';
+import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';

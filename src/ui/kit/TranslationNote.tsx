@@ -1,10 +1,10 @@
 import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import english from '../../../languages/en/translation.json';
-import { catalogue, PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-import { Dialog } from '../Dialog.tsx';
-import form from '../Form.module.css';
-import { Prose } from '../Prose.tsx';
+import english from '../../languages/en/translation.json';
+import { catalogue, PAGE_TRANSLATION } from '../../words/catalogue.ts';
+import { Dialog } from './Dialog.tsx';
+import form from './Form.module.css';
+import { Prose } from './Prose.tsx';
 
 const TEXT = catalogue('translation', english);
 

@@ -1,8 +1,8 @@
 import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { type LanguageCode, tagOf } from '../../../words/languages.ts';
-import { Button } from '../Button.tsx';
-import { chooseLanguage, rememberLanguage } from '../language.ts';
+import { type LanguageCode, tagOf } from '../../words/languages.ts';
+import { Button } from './Button.tsx';
+import { chooseLanguage, rememberLanguage } from './language.ts';
 import styles from './LanguageOffer.module.css';
 
 /** An English page shows these, so they cannot come from a language's catalogues. */

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-import { LANGUAGES, tagOf } from '../../../words/languages.ts';
-import { SITE } from '../../../words/site-pages.ts';
-import { chooseLanguage } from '../language.ts';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
+import { LANGUAGES, tagOf } from '../../words/languages.ts';
+import { SITE } from '../../words/site-pages.ts';
+import { chooseLanguage } from './language.ts';
 
 const ABOUT = 'about';
 
