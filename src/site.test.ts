@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { addressesOf, serve } from '../bin/serve.mjs';
+import { translatedHtml } from '../scripts/build/translated-pages.ts';
 import { homeHeadings, type ManualPage, manualPages, pagesForEveryone, partsOf } from '../scripts/manual/contents.ts';
 import { repositoryPage, withSiteLinks } from '../scripts/manual/markdown.ts';
 import { announcePages, siteAddress } from '../scripts/manual/previews.ts';
@@ -85,6 +86,33 @@ it('a lesson gets its own picture, and with an address the site gets a sitemap',
   ]);
   expect(existsSync(at('sitemap.xml'))).toBe(false);
   expect(() => siteAddress('example.org')).toThrow(/has to look like/);
+});
+
+it('a lesson and its translation name each other, in their pages and in the sitemap', () => {
+  const template = '<link rel="stylesheet" href="../assets/a.css"><script src="../boot.js"></script>';
+  const body = '<a href="#1">开始</a><a href="../index.html?lesson=a">演示</a><a href="https://example.com/">来源</a>';
+  const chinese = translatedHtml(template, 'a', 'zh', { head: '<title>课</title>', body });
+  expect(chinese.match(/(?<=(href|src|lang)=")[^"]*/g)).toEqual([
+    'zh-Hans',
+    '../../assets/a.css',
+    '../a.html?lang=zh#1',
+    '../../index.html?lesson=a&amp;lang=zh',
+    'https://example.com/',
+  ]);
+  const at = folderWith({ 'learn/a.html': '</head>', 'learn/b.html': '</head>', 'learn/zh/a.html': chinese });
+  const alternates = (path: string): string[] => readFileSync(at(path), 'utf8').match(/hreflang=[^>]*"/g) ?? [];
+  announcePages(at(), undefined);
+  announcePages(at(), 'https://example.org/');
+  const both = [
+    'hreflang="en" href="https://example.org/learn/a.html"',
+    'hreflang="zh-Hans" href="https://example.org/learn/zh/a.html"',
+  ];
+  expect(['learn/a.html', 'learn/zh/a.html', 'learn/b.html', 'sitemap.xml'].map(alternates)).toEqual([
+    both,
+    both,
+    [],
+    [...both, ...both],
+  ]);
 });
 
 it('every idea has a preview picture: `npm run previews` takes them', () => {

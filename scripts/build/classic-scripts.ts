@@ -155,7 +155,7 @@ function withBoot(html: string, attributes: string): string {
     .replace('</head>', `${linkTo('session')}$&`);
 }
 
-/** Pictures for previews of links, those that only shorten a download, and what only an embed needs. */
+/** Pictures for previews of links, those that only shorten a download, translated covers, and what only an embed needs. */
 const NOT_KEPT =
   /\.png$|^learn\/stills\/|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab(-dock|-settings)?|offline)\.js$/;
 

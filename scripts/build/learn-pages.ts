@@ -4,7 +4,11 @@ import { CLUSTER } from '../../src/lessons/course/architecture.ts';
 import { COURSE, type LessonGroup } from '../../src/lessons/course/course.ts';
 import { LESSON_SCHEMA, schemaJson } from '../../src/lessons/read/schema/lesson.ts';
 import type { PageData } from '../../src/ui/pages/learn/catalogue.ts';
+import type { Translation, TranslationScope } from '../../src/words/catalogue.ts';
+import { LANGUAGES } from '../../src/words/languages.ts';
+import { translationOf } from '../texts/catalogues.ts';
 import { lessonAt } from '../texts/lesson-files.ts';
+import { translatedHtml } from './translated-pages.ts';
 
 const HOME = 'learn/index.html';
 const STATIC = resolve(import.meta.dirname, '../../src/ui/pages/learn/static.tsx');
@@ -29,6 +33,8 @@ export function learnPages(): Plugin {
     async generateBundle(_, bundle) {
       const home = bundle[HOME];
       if (home?.type !== 'asset') return;
+      for (const [fileName, source] of await translatedPagesOf(String(home.source)))
+        this.emitFile({ type: 'asset', fileName, source });
       for (const [id, source] of await pagesOf(String(home.source))) {
         if (id === 'index') home.source = source;
         else this.emitFile({ type: 'asset', fileName: `learn/${id}.html`, source });
@@ -38,12 +44,22 @@ export function learnPages(): Plugin {
   };
 }
 
-async function pagesOf(template: string): Promise<Map<string, string>> {
-  const { module } = await runnerImport<typeof import('../../src/ui/pages/learn/static.tsx')>(STATIC, {
-    configFile: false,
-    logLevel: 'warn',
-    oxc: { jsx: { development: false } },
-  });
+type Static = typeof import('../../src/ui/pages/learn/static.tsx');
+
+/** A module takes its words when it is loaded, so each language gets its own copy. */
+async function staticIn(translation?: Translation): Promise<Static> {
+  const scope = globalThis as TranslationScope;
+  scope.translation = translation;
+  try {
+    return (
+      await runnerImport<Static>(STATIC, { configFile: false, logLevel: 'warn', oxc: { jsx: { development: false } } })
+    ).module;
+  } finally {
+    scope.translation = undefined;
+  }
+}
+
+function readCourse() {
   const lessons = (Object.keys(COURSE) as LessonGroup[]).flatMap((shelf) =>
     COURSE[shelf].map((id) => ({ id, shelf, lesson: lessonAt(`src/lessons/course/${shelf}/${id}.yaml`) })),
   );
@@ -61,6 +77,28 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
       domains,
     }),
   );
+  return { lessons, catalogue };
+}
+
+/** A lesson whose description has no translation gets no page. */
+async function translatedPagesOf(template: string): Promise<[fileName: string, html: string][]> {
+  const { lessons, catalogue } = readCourse();
+  const pages: [string, string][] = [];
+  for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
+    const translation = translationOf(code);
+    const module = await staticIn(translation);
+    for (const { id, lesson } of lessons)
+      if (translation.phrases[lesson.description ?? lesson.title]) {
+        const page = module.translatedPage({ catalogue, id, lesson });
+        pages.push([`learn/${code}/${id}.html`, translatedHtml(template, id, code, page)]);
+      }
+  }
+  return pages;
+}
+
+async function pagesOf(template: string): Promise<Map<string, string>> {
+  const module = await staticIn();
+  const { lessons, catalogue } = readCourse();
   const pageOf = (data: PageData): [string, string] => {
     const { head, body } = module.staticPage(data);
     const phrases = data.id === undefined ? 'index' : `index ${data.id}`;

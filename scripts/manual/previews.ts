@@ -1,7 +1,9 @@
-/** Tells search engines and chat programs about the built pages: previews of links, and a sitemap. */
+/** Tells search engines and chat programs about the built pages: previews of links, translations, and a sitemap. */
+
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { PageData } from '../../src/ui/pages/learn/catalogue.ts';
+import { tagOf } from '../../src/words/languages.ts';
 
 /** Where the site is published, with a slash at its end, if the owner has said so. */
 export function siteAddress(
@@ -18,7 +20,12 @@ export function siteAddress(
 const escaped = (address: string): string => address.replace(/[&']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /** What an earlier run has added. */
-const ADDED = /<meta (property="og:|name="twitter:)[^>]*>|<link rel="canonical"[^>]*>/g;
+const ADDED = /<meta (property="og:|name="twitter:)[^>]*>|<link rel="(canonical|alternate)"[^>]*>/g;
+
+/** scripts/build/translated-pages.ts makes these. */
+const TRANSLATED = /(?<=^learn\/)(\w+)\//;
+
+const englishPathOf = (path: string): string => path.replace(TRANSLATED, '');
 
 /** A lesson is shown by the picture that it uses most, and any other page by the cluster. */
 function pictureOf(html: string, dist: string): string {
@@ -36,15 +43,24 @@ export function announcePages(dist: string, address: string | undefined): void {
     .filter((path) => /^(index|(learn|figures|manual)\/.*)\.html$/.test(path))
     .sort();
   const urlOf = (path: string): string => escaped(`${address}${path.replace(/(^|\/)index\.html$/, '$1')}`);
+  /** A lesson's pages name each other and themselves, in a tag that begins so. */
+  const alternatesOf = (path: string, start: string): string => {
+    const all = pages.filter((one) => englishPathOf(one) === englishPathOf(path));
+    const hrefOf = (one: string): string => (address ? urlOf(one) : posix.relative(posix.dirname(path), one));
+    const tag = (one: string): string =>
+      `<${start} rel="alternate" hreflang="${tagOf(TRANSLATED.exec(one)?.[1] ?? 'en')}" href="${hrefOf(one)}"/>`;
+    return all.length > 1 ? all.map(tag).join('') : '';
+  };
   for (const path of pages) {
     const html = readFileSync(join(dist, path), 'utf8').replace(ADDED, '');
-    const picture = pictureOf(html, dist);
+    const picture = pictureOf(readFileSync(join(dist, englishPathOf(path)), 'utf8'), dist);
     const tags = [
       `<meta property="og:image" content="${address ? urlOf(picture) : posix.relative(posix.dirname(path), picture)}">`,
       '<meta name="twitter:card" content="summary_large_image">',
       `<meta property="og:title" content="${/<title>(.*?)<\/title>/.exec(html)?.[1]?.replaceAll('"', '&quot;')}">`,
       `<meta property="og:description" content="${/name="description" content="([^"]*)"/.exec(html)?.[1]}">`,
       address ? `<link rel="canonical" href="${urlOf(path)}">` : '',
+      alternatesOf(path, 'link'),
     ];
     writeFileSync(
       join(dist, path),
@@ -57,8 +73,8 @@ export function announcePages(dist: string, address: string | undefined): void {
     writeFileSync(
       sitemap,
       `<?xml version="1.0" encoding="UTF-8"?>
-<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
-${pages.map((path) => `<url><loc>${urlOf(path)}</loc></url>`).join('\n')}
+<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml">
+${pages.map((path) => `<url><loc>${urlOf(path)}</loc>${alternatesOf(path, 'xhtml:link')}</url>`).join('\n')}
 </urlset>
 `,
     );

@@ -2,8 +2,8 @@ import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { type LanguageCode, tagOf } from '../../words/languages.ts';
 import { Button } from './Button.tsx';
-import { chooseLanguage, rememberLanguage } from './language.ts';
 import styles from './LanguageOffer.module.css';
+import { chooseLanguage, rememberLanguage } from './language.ts';
 
 /** An English page shows these, so they cannot come from a language's catalogues. */
 const WORDS: Readonly<Record<string, { readonly accept: string; readonly refuse: string }>> = {

@@ -2,8 +2,8 @@ import type { MouseEvent, ReactNode } from 'react';
 import { SINGLE_FILE_SITE } from '../../single-file/scope.ts';
 import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { isMainPage, SITE, type SitePage, type SitePageId, sitePages } from '../../words/site-pages.ts';
-import { Logo } from './Logo.tsx';
 import { explainTranslation, LanguageSwitch } from './LanguageSwitch.tsx';
+import { Logo } from './Logo.tsx';
 
 interface SiteMenuProps {
   readonly current: SitePageId;

@@ -1,12 +1,10 @@
 import { createPortal } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import english from '../../languages/en/translation.json';
-import { catalogue, PAGE_TRANSLATION } from '../../words/catalogue.ts';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { Dialog } from './Dialog.tsx';
 import form from './Form.module.css';
 import { Prose } from './Prose.tsx';
-
-const TEXT = catalogue('translation', english);
+import { NOTE } from './translation-text.ts';
 
 /** From package.json, by vite.config.ts. There is no tracker until the owner has named one. */
 declare const ORRERY_PACKAGE: { readonly tracker?: string };
@@ -15,17 +13,17 @@ export function open(): void {
   const { tracker } = ORRERY_PACKAGE;
   const root = createRoot(document.createElement('div'));
   const note = (
-    <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={() => root.unmount()}>
+    <Dialog title={NOTE.title} closeLabel={NOTE.close} onClose={() => root.unmount()}>
       <div className={form.form}>
-        <p>{TEXT.madeBy}</p>
-        <p>{tracker ? TEXT.correctInTracker : TEXT.correct}</p>
+        <p>{NOTE.madeBy}</p>
+        <p>{tracker ? NOTE.correctInTracker : NOTE.correct}</p>
         {tracker && (
           <a href={tracker} target="_blank" rel="noreferrer">
-            {TEXT.openTracker}
+            {NOTE.openTracker}
           </a>
         )}
         <p>
-          <Prose text={TEXT.source(`src/languages/${PAGE_TRANSLATION.code}/`)} />
+          <Prose text={NOTE.source(`src/languages/${PAGE_TRANSLATION.code}/`)} />
         </p>
       </div>
     </Dialog>

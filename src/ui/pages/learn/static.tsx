@@ -1,5 +1,11 @@
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { translated } from '../../../lessons/format/overlay.ts';
+import { LANGUAGES } from '../../../words/languages.ts';
+import { SITE } from '../../../words/site-pages.ts';
+import { paragraphOf } from '../../../words/writing.ts';
+import { NOTE } from '../../kit/translation-text.ts';
 import { AsText } from './architecture/AsText.tsx';
 import { Bar } from './Bar.tsx';
 import { Cover } from './Cover.tsx';
@@ -7,8 +13,18 @@ import { type PageData, titleOf } from './catalogue.ts';
 import { Home } from './Home.tsx';
 import { TEXT } from './text.ts';
 
+export interface Written {
+  readonly head: string;
+  readonly body: string;
+}
+
 /** A page of Learn as the build writes it (scripts/build/learn-pages.ts). */
-export function staticPage(data: PageData): { readonly head: string; readonly body: string } {
+export const staticPage = (data: PageData): Written => ({
+  head: headOf(data),
+  body: renderToStaticMarkup(bodyOf(data)),
+});
+
+function headOf(data: PageData): string {
   const { lesson, isArchitecture } = data;
   const title = titleOf(data);
   const description = isArchitecture ? TEXT.architecture.about : (lesson?.description ?? TEXT.description);
@@ -18,7 +34,35 @@ export function staticPage(data: PageData): { readonly head: string; readonly bo
       <meta name="description" content={description} />
     </>
   );
-  return { head: renderToStaticMarkup(head), body: renderToStaticMarkup(bodyOf(data)) };
+  return renderToStaticMarkup(head);
+}
+
+/** A lesson's cover in the page's language. It runs no script, so it has links in the place of the site's menu. */
+export function translatedPage({
+  catalogue,
+  lesson: english,
+  ...place
+}: PageData & { readonly lesson: Lesson }): Written {
+  const lesson = translated(english);
+  const data = { ...place, catalogue: translated(catalogue), lesson };
+  const bar = (
+    <header className="bar">
+      <nav className="site-menu" aria-label={SITE.menu}>
+        <a href="../index.html">
+          <b>{SITE.product}</b>
+        </a>
+        <a href="index.html">{SITE.pages.learn}</a>
+        <a href="?lang=en" lang="en">
+          {LANGUAGES.en}
+        </a>
+      </nav>
+    </header>
+  );
+  const note = <p className="place">{paragraphOf([NOTE.madeBy, NOTE.correct])}</p>;
+  const body = renderToStaticMarkup(<Cover data={data} lesson={lesson} />)
+    .replace(/<header class="bar">.*?<\/header>/s, () => renderToStaticMarkup(bar))
+    .replace('</article>', (end) => renderToStaticMarkup(note) + end);
+  return { head: headOf(data), body };
 }
 
 function bodyOf(data: PageData): ReactNode {

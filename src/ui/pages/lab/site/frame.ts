@@ -14,13 +14,13 @@ export const BUILD = FILES.join(' ');
 
 export function frameFor(site: LabSite, { home, lang }: LabOptions, title: string): LabFrame {
   const files = [...(lang === 'en' ? [] : [`languages/${lang}.js`]), ...FILES];
-  const tagOf = (file: string): Element =>
+  const loaderOf = (file: string): Element =>
     file.endsWith('.css')
       ? element('link', { rel: 'stylesheet', href: home + file })
       : element('script', { defer: true, src: home + file });
   // What a cluster's app answers is shown in a further frame, which must not be able to go anywhere.
   const policy = `<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`;
-  const head = `${policy}<title>${title}</title>${files.map((file) => tagOf(file).outerHTML).join('')}`;
+  const head = `${policy}<title>${title}</title>${files.map((file) => loaderOf(file).outerHTML).join('')}`;
   const srcdoc = `<!doctype html><html lang="${tagOf(lang)}"><head>${head}</head><body><div id="root"></div></body></html>`;
   const frame = Object.assign(element('iframe', { title, srcdoc }), { site });
   frame.onload = () => {
