@@ -157,7 +157,7 @@ function withBoot(html: string, attributes: string): string {
 
 /** Pictures for previews of links, those that only shorten a download, translated covers, and what only an embed needs. */
 const NOT_KEPT =
-  /\.png$|^learn\/stills\/|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab(-dock|-settings)?|offline)\.js$/;
+  /\.png$|^learn\/\w+\/|embed|^figures\/|assets\/(style|fonts)-.*\.css$|^(kube-orrery|lab(-dock|-settings)?|offline)\.js$/;
 
 export const filesForOffline = (outDir: string): string[] =>
   readdirSync(outDir, { recursive: true, encoding: 'utf8' })
