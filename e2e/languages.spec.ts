@@ -1,6 +1,9 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { LANGUAGES } from '../src/words/languages.ts';
 import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
+import { prompt } from './keys.ts';
 import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
+import { cutText } from './text-size.ts';
 import { pattern, say } from './words.ts';
 
 const FIRST_STEP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
@@ -39,3 +42,77 @@ test("a lesson's phrases are loaded with that lesson", { tag: '@long' }, async (
   await expect(page.getByText(FIRST_STEP).first()).toBeVisible();
   expect(scripts).toEqual(['de', 'de/kubectl']);
 });
+
+test.describe('a browser that prefers Chinese', () => {
+  test.use({ locale: 'zh-CN' });
+  const offer = (page: Page): Locator => page.locator('aside[lang="zh-Hans"]');
+
+  test('is offered it, and keeps it on the next page', async ({ page }) => {
+    await page.goto('learn/index.html');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+    await offer(page).getByRole('button').first().click();
+    await expect(page.getByRole('heading', { name: say('learn.heading', {}, 'zh') })).toBeVisible();
+    await page.goto('compare.html');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+    await page.getByRole('combobox').selectOption('about');
+    await expect(page.getByRole('dialog')).toContainText('src/languages/zh/');
+  });
+
+  test('is not asked again after a refusal', async ({ page }) => {
+    await page.goto('compare.html');
+    await offer(page).getByRole('button').last().click();
+    await expect(offer(page)).toBeHidden();
+    await page.reload({ waitUntil: 'networkidle' });
+    await expect(page.getByRole('combobox')).toHaveValue('en');
+    await expect(offer(page)).toBeHidden();
+  });
+});
+
+test("a lesson's Chinese page leads into the lesson, where the switch keeps the step", async ({ page }) => {
+  await page.goto('learn/zh/first-pod.html');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(
+    translated('first-pod', builtIn('first-pod').title, 'zh'),
+  );
+  await page.getByRole('link', { name: say('learn.start', {}, 'zh'), exact: true }).click();
+  await expect(page).toHaveURL(/learn\/first-pod\.html\?lang=zh#1$/);
+  await page.goto('learn/first-pod.html?lang=zh#2');
+  await page.getByRole('combobox', { name: say('site.language', {}, 'zh') }).selectOption('en');
+  await expect(page).toHaveURL(/lang=en#2$/);
+  await expect(page.getByRole('combobox', { name: say('site.language') })).toHaveValue('en');
+});
+
+test('the Enter that confirms a composition runs no command', async ({ page }) => {
+  await page.goto('index.html?seed=1&paused');
+  await page
+    .getByRole('button', { name: say('app.tabs.terminal') })
+    .first()
+    .click();
+  await prompt(page).fill('echo 你好');
+  // Chrome and Firefox report it in the first way, and Safari in the second.
+  for (const marks of [{ isComposing: true }, { keyCode: 229 }]) {
+    await prompt(page).dispatchEvent('keydown', { key: 'Enter', ...marks });
+    await expect(prompt(page)).toHaveValue('echo 你好');
+  }
+  await prompt(page).dispatchEvent('keydown', { key: 'Enter' });
+  await expect(prompt(page)).toHaveValue('');
+});
+
+const PAGES = [
+  ['index.html?tour&', '[data-part^="plug/"]'],
+  ['index.html?shop&paused&', '[data-part^="Pod/default/"]'],
+  ['learn/index.html?', 'main'],
+  ['learn/architecture.html?', '[data-part^="plug/"]'],
+  ['learn/first-pod.html?#1', '.xterm'],
+] as const;
+
+for (const language of Object.keys(LANGUAGES))
+  test(`no text is cut in ${language}`, { tag: language === 'zh' ? [] : '@long' }, async ({ page }) => {
+    for (const [address, drawn] of PAGES) {
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.goto(address.replace(/(?=#|$)/, `lang=${language}`));
+      await expect(page.locator(drawn).first()).toBeVisible();
+      await expect.soft.poll(() => cutText(page), { message: address }).toEqual([]);
+      await page.setViewportSize({ width: 390, height: 844 });
+      await expect.soft.poll(() => cutText(page), { message: `${address} on a phone` }).toEqual([]);
+    }
+  });

@@ -28,3 +28,34 @@ export const textBelow = (page: Page, pixels: number, except = 'title'): Promise
     },
     [pixels, except] as const,
   );
+
+/** The visible pieces of text that stick out of their button, or of an element that hides what it has no room for. */
+export const cutText = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const cut: string[] = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const { parentElement: element, textContent } = walker.currentNode;
+      // Scenes have their own tests, and the terminal and the editor scroll by themselves.
+      if (!element || !textContent?.trim() || element.closest('.visually-hidden, .react-flow, .xterm, svg')) continue;
+      if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
+      const range = document.createRange();
+      range.selectNode(walker.currentNode);
+      const text = range.getBoundingClientRect();
+      // A font's box is higher than its letters.
+      const slack = Number.parseFloat(getComputedStyle(element).fontSize) / 3;
+      for (let at: Element | null = element; at !== null; at = at.parentElement) {
+        const { overflow, display, position } = getComputedStyle(at);
+        const box = at.getBoundingClientRect();
+        if (/auto|scroll/.test(overflow) || (display !== 'contents' && box.width <= 1)) break;
+        const isOutside =
+          text.left < box.left - 1 ||
+          text.right > box.right + 1 ||
+          text.top < box.top - slack ||
+          text.bottom > box.bottom + slack;
+        if (isOutside && (overflow !== 'visible' || at.matches('button'))) cut.push(textContent.trim().slice(0, 60));
+        if (position === 'fixed') break;
+      }
+    }
+    return [...new Set(cut)];
+  });

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import compile from 'icu-minify/compile';
 import { type Catalogue, catalogue, isGroup, signatureOf, type Value } from '../src/words/catalogue.ts';
+import { TYPOGRAPHY } from '../src/words/typography.ts';
 
 type Values = Readonly<Record<string, Value>>;
 /** A value that is left out stands for any text. */
@@ -45,7 +46,7 @@ export function messageAt(key: string, language = 'en'): string {
 function formatted(message: string, values: Values, language: string): string {
   const names = message.match(/(?<=\{\s*)\w+(?=\s*[,}])/g) ?? [];
   const own = { [`text({${names.join(', ')}})`]: message };
-  const messages = catalogue('own', own, { code: language, catalogues: { own }, phrases: {} });
+  const messages = catalogue('own', own, { code: language, catalogues: { own }, phrases: {}, ...TYPOGRAPHY[language] });
   return (messages as unknown as { text(values: Values): string }).text(values);
 }
 

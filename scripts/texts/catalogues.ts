@@ -5,15 +5,10 @@ import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
 import { type Catalogue, isGroup, signatureOf, type Translation } from '../../src/words/catalogue.ts';
-import { chineseSpacing } from '../../src/words/chinese-spacing.ts';
+import { TYPOGRAPHY } from '../../src/words/typography.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 
 type Catalogues = Readonly<Record<string, Catalogue>>;
-
-/** What a language does differently from those that are written in Latin letters. */
-const TYPOGRAPHY: Readonly<Record<string, Pick<Translation, 'comma' | 'spacing'>>> = {
-  zh: { comma: '、', spacing: chineseSpacing },
-};
 
 const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })

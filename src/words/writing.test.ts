@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { catalogue } from './catalogue.ts';
-import { chineseSpacing } from './chinese-spacing.ts';
+import { TYPOGRAPHY } from './typography.ts';
 import { asWord, cellsIn, clausesIn, paragraphOf, sentencesIn, unbreakable, withStop, wordCount } from './writing.ts';
 
 it('a line breaks between Chinese characters, but not inside a Latin word or on the wrong side of punctuation', () => {
@@ -37,7 +37,7 @@ describe('the spaces around a value in Chinese', () => {
     catalogue(
       'file',
       { 'say(it)': '' },
-      { code: 'zh', catalogues: { file: { 'say(it)': message } }, phrases: {}, spacing: chineseSpacing },
+      { code: 'zh', catalogues: { file: { 'say(it)': message } }, phrases: {}, ...TYPOGRAPHY.zh },
     ).say(value);
 
   it.each([

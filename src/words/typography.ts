@@ -1,3 +1,10 @@
+import type { Translation } from './catalogue.ts';
+
+/** What a language does differently from those that are written in Latin letters. A page gets it with that language. */
+export const TYPOGRAPHY: Readonly<Record<string, Pick<Translation, 'comma' | 'spacing'>>> = {
+  zh: { comma: '、', spacing: chineseSpacing },
+};
+
 /**
  * A placeholder may hold a Latin name, Chinese text or nothing, so a translator cannot know which spaces it needs. This
  * sets them by the rules of Kubernetes' Chinese documentation: one between Chinese and Latin, and none between two Chinese
@@ -5,7 +12,7 @@
  *
  * The build copies this function's source into the language's script, so it must not use anything outside itself.
  */
-export function chineseSpacing(message: unknown, format: (message: unknown) => string): string {
+function chineseSpacing(message: unknown, format: (message: unknown) => string): string {
   const SEAM = '\ufdd0';
   // A compiled message is text, or a list of text and of `[value, type, cases]`.
   const marked = (part: unknown): unknown =>
