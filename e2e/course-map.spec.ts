@@ -6,7 +6,7 @@ import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-test('the first pod fills its outline, and its close-up leads to the map and back', { tag: '@long' }, async ({
+test('the first pod fills its outline, and the next step shows it from close up', { tag: '@long' }, async ({
   page,
 }) => {
   const outline = page.locator('[data-id="target/Pod/default/shop"]');
@@ -18,10 +18,6 @@ test('the first pod fills its outline, and its close-up leads to the map and bac
   await expect(outline).toHaveCount(0);
   await untilTaskIsDone(page, 0);
   await press(page, ONWARD);
-  await expect(stage).toHaveAttribute('data-view', /^idea\/pod/);
-  await button(page, say('learn.closeUp.toMap')).click();
-  await expect(stage).toHaveAttribute('data-view', 'idea/cluster');
-  await button(page, say('learn.closeUp.open')).click();
   await expect(stage).toHaveAttribute('data-view', /^idea\/pod/);
 });
 

@@ -4,7 +4,6 @@ import { loadAllParts } from '../engine/parts.ts';
 import type { Task } from '../lessons/format/lesson.ts';
 import { targetsOf } from '../lessons/play/targets.ts';
 import { Performer, stepHostOf } from '../runs/steps/performer.ts';
-import { placeOf } from '../scene/map/place.ts';
 import { withTarget } from '../scene/map/target.ts';
 import { loadView } from '../scene/views.ts';
 import { answered, watchCluster } from './scene.ts';
@@ -63,14 +62,4 @@ describe.each(['idea/cluster', 'map'])('the target on %s', (address) => {
   it('keeps the secret of a puzzle', async () => {
     expect(await sceneAfter(address, [], { ...TASK, target: false })).toMatchObject({ pods: 0, objects: [] });
   });
-});
-
-it.each([
-  ['idea/probes/Deployment/default/blog', /^Pod\/default\/blog-/],
-  ['idea/rollout/Deployment/default/blog', /^ground\/Deployment\/default\/blog$/],
-  ['idea/request', /^Service\/default\/blog$/],
-  ['idea/drain/Node/kind-worker2', /^node\/kind-worker2$/],
-])('the close-up %s opens from its place', async (address, id) => {
-  const { scene, state } = await sceneAfter('idea/cluster', [EXPOSE]);
-  expect(placeOf(address, scene, state)).toMatchObject({ id: expect.stringMatching(id) });
 });

@@ -8,7 +8,7 @@ import {
 } from '../engine/cluster.ts';
 import { part } from '../engine/kernel/parts.ts';
 import type { Query, QueryAnswers } from '../model/channel/query.ts';
-import { summaryOf } from '../model/protocol/ran-line.ts';
+import { isRunForChange, summaryOf } from '../model/protocol/ran-line.ts';
 import type { Run } from '../model/runs/run.ts';
 import { tryApply } from './try-apply.ts';
 
@@ -55,7 +55,8 @@ export function answerOf(
       return cluster.follow(query.id ?? query.like) ?? null;
     case 'terminal': {
       const last = ranLinesIn(cluster.kernel, query.id).at(-1);
-      return { ...cluster.terminal(query.id, query.since), summary: last && summaryOf(last) };
+      const changeAt = last && isRunForChange(last) ? last.outputFrom : undefined;
+      return { ...cluster.terminal(query.id, query.since), summary: last && summaryOf(last), changeAt };
     }
     case 'commandHistory':
       return cluster.commandHistory(query.id);

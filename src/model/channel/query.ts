@@ -23,6 +23,8 @@ import type { CallMessage, CallReply } from './calls.ts';
 export interface TerminalAnswer extends TerminalView {
   /** Of the last command line. */
   readonly summary?: LineSummary | undefined;
+  /** Where the output of that line begins, if its result is a change in the cluster. */
+  readonly changeAt?: number | undefined;
 }
 
 export type Query =

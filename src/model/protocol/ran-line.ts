@@ -36,6 +36,10 @@ export const hasWritten = ({ access, openSessions = 0 }: RanLine): boolean =>
 export const hasWrittenPastApi = ({ access, openSessions = 0 }: RanLine): boolean =>
   openSessions > 0 || access.writes.some((place) => /^(machines|etcd|containers|apps)$/.test(place));
 
+/** Its result is a change in the cluster. A line that calls an app is run for the answer, whatever else it does. */
+export const isRunForChange = ({ access: { reads, writes } }: RanLine): boolean =>
+  !reads.includes('apps') && writes.some((place) => /^(objects|machines|etcd|containers)$/.test(place));
+
 /** Whether a run would be the same without the line. Even a `GET` makes an app work and log. */
 export const leavesNoTrace = (line: RanLine): boolean => !hasWritten(line) && !line.access.reads.includes('apps');
 

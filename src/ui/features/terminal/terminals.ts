@@ -59,7 +59,8 @@ export async function act(session: Session, input: Extract<Act, { terminal: stri
 /** Types at the current terminal: lines end with a line feed, and Ctrl-C is `\x03`. */
 export function type(session: Session, text: string): void {
   const { current: terminal, size, shown } = terminalsStore(session).getState();
-  terminalsStore(session).setState({ typedAt: { terminal, end: shown ? shown.from + shown.text.length : 0 } });
+  const end = shown?.id === terminal ? shown.from + shown.text.length : 0;
+  terminalsStore(session).setState({ typedAt: { terminal, end } });
   const input = { act: 'type', terminal, text, ...(size && { size }) } as const;
   // A lesson marks what has been typed, so there every command belongs to the run.
   const guide = guideOf(session);
@@ -142,7 +143,7 @@ function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | 
   const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
   const reader = readerOf(session);
   const output = reader.unshown?.place === reader.shownPlace ? reader.unshown.text : '';
-  if (isSame && answer.text + output === '' && answer.download === known.download) return;
+  if (isSame && answer.text + output === '' && answer.download === known.download && answer.changeAt === known.changeAt) return;
   reader.unshown = undefined;
   reader.added = (known ? reader.added : 0) + output.length;
   const text = beforeLastLine((known?.text ?? '') + answer.text, output).slice(-MOST);

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { DeletionNotice } from '../../kit/backup/BackupControls.tsx';
 import { Icon } from '../../kit/icons.tsx';
@@ -7,11 +6,10 @@ import { type LessonState, stopOf } from '../../lessons/player/store.ts';
 import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
-import { addressOf, OPERATOR_LESSONS, onShelf, type PageData, standingOf } from './catalogue.ts';
+import { addressOf, OPERATOR_LESSONS, type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
 import { OwnOperator } from './OwnOperator.tsx';
 import { PROGRESS_BACKUP } from './progress/backup.ts';
-import { progress } from './progress/progress.ts';
 import { missedOf } from './progress/solved.ts';
 import { Cheer } from './stars/Cheer.tsx';
 import { OwnShop } from './stars/OwnShop.tsx';
@@ -28,7 +26,7 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
   const { learned, commands } = lesson;
   useFocus('end');
   return (
-    <Article title={TEXT.end.title(lesson.title)} above={<Applause />}>
+    <Article title={TEXT.end.title(lesson.title)} above={<Applause place={standingOf(data).place} />}>
       <FinalScore lesson={lesson} />
       {answered.length > 0 && <p className="about">{TEXT.end.score(right.length, answered.length)}</p>}
       {learned && (
@@ -52,7 +50,6 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
         {commands && data.id && <a href="index.html#cheat-sheet">{TEXT.cheatSheet.title}</a>}
         {standingOf(data).after && <a href="index.html">{TEXT.end.home}</a>}
       </p>
-      <Course data={data} />
       <DeletionNotice backup={PROGRESS_BACKUP} />
       {commands && <Commands title={TEXT.end.commands} commands={commands} />}
       {data.id && answered.length > 0 && <p>{TEXT.end.comesBack}</p>}
@@ -62,33 +59,13 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
   );
 }
 
-function Applause() {
+function Applause({ place }: { readonly place: string | undefined }) {
   return (
     <div className="applause">
       <OwnShop />
       <Cheer />
+      {place && <p>{place}</p>}
     </div>
-  );
-}
-
-/** The lessons of this one's course, with those that are done. */
-function Course({ data: { catalogue, id } }: { readonly data: PageData }) {
-  const learnt = useStore(progress, ({ lessons }) => lessons);
-  const shelf = catalogue.find((one) => one.id === id)?.shelf;
-  if (shelf === undefined) return null;
-  const lessons = onShelf(catalogue, shelf);
-  const done = lessons.filter((one) => learnt[one.id]?.isDone);
-  return (
-    <p className="course">
-      <span aria-hidden="true">
-        {lessons.map((one, i) => (
-          <i key={one.id} title={one.title} data-done={done.includes(one)} data-own={one.id === id}>
-            {done.includes(one) ? <Icon name="check" size={14} /> : i + 1}
-          </i>
-        ))}
-      </span>
-      {TEXT.end.progress(done.length, lessons.length)}
-    </p>
   );
 }
 

@@ -1,8 +1,9 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import type { Exam, ExamAttempt } from '../../../lessons/format/exam.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Prose } from '../../kit/Prose.tsx';
+import { Tabs } from '../../kit/Tabs.tsx';
 import { useMedia } from '../../kit/use-media.ts';
 import { Problems } from '../../lessons/player/Problems.tsx';
 import { stopOf } from '../../lessons/player/store.ts';
@@ -20,7 +21,11 @@ import { Frame } from './step/Frame.tsx';
 import layout from './step/frame.module.css';
 import { StepPicture } from './step/StepPicture.tsx';
 import { Terminal } from './step/Tools.tsx';
+import { TEXT as STEP } from './step/text.ts';
+import tools from './step/tools.module.css';
 import { STACKED } from './step/use-tools.ts';
+
+const RESULT_TABS = ['picture', 'terminal'] as const;
 
 interface ExamProps {
   readonly exam: Exam;
@@ -36,6 +41,7 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these brings a new heading.
   useEffect(() => document.querySelector('h1')?.focus({ preventScroll: true }), [shown, marks]);
   const isDocked = useMedia(STACKED);
+  const [tab, setTab] = useState<(typeof RESULT_TABS)[number]>('picture');
   const isBusy = attempt === undefined || (endedAt !== undefined && marks === undefined);
   const terminal = isBusy ? (
     <p className="starting" role="status">
@@ -67,8 +73,19 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
         </div>
       }
       picture={marks !== undefined && <StepPicture isWhole />}
-      isDocked={isDocked}
-      below={isDocked && terminal}
+      turn={!isDocked ? undefined : marks && tab === 'picture' ? 'picture' : 'tool'}
+      below={
+        isDocked &&
+        (marks ? (
+          <div className={`${tools.tools} ${tools.docked}`} data-tab={tab}>
+            <Tabs label={STEP.panels.label} tabs={RESULT_TABS.map((id) => ({ id, label: STEP.panels[id] }))} selected={tab} onSelect={setTab} areBelow>
+              <div className={tools.panels}>{terminal}</div>
+            </Tabs>
+          </div>
+        ) : (
+          terminal
+        ))
+      }
     >
       {attempt && marks && (
         <div key={shown} className={`${styles.words} ${styles.marks}`}>

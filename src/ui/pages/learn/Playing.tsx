@@ -28,7 +28,7 @@ import { Groundwork } from './Groundwork.tsx';
 import { noteProgress, unsolvedIn } from './progress/solved.ts';
 import { resume, versionToStart } from './resume.ts';
 import { Score } from './stars/Score.tsx';
-import { BackToLearn } from './step/Frame.tsx';
+import { BackToLearn, Title } from './step/Frame.tsx';
 import { Progress } from './step/Progress.tsx';
 import { Spoken } from './step/Spoken.tsx';
 import { Step } from './step/Step.tsx';
@@ -148,7 +148,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
           header={
             <>
               <BackToLearn section={lesson.stops[0]?.outage ? '#outages' : lesson.topic && '#fix-it'} />
-              <b>{lesson.stops.length > 1 ? lesson.title : (standingOf(data).place ?? lesson.title)}</b>
+              <Title lesson={lesson} place={standingOf(data).place} />
               <Progress lesson={lesson} />
               <Score lesson={lesson} />
             </>

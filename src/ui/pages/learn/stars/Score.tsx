@@ -62,7 +62,6 @@ export function FinalScore({ lesson }: { readonly lesson: Lesson }): ReactNode {
           <Star key={star} isEarned={i < count} turn={i} />
         ))}
       </p>
-      {count < all.length && !lesson.stops.some(({ goal }) => goal) && <p className="about">{TEXT.rule}</p>}
     </>
   );
 }

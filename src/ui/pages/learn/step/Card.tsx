@@ -65,7 +65,7 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
   );
 }
 
-const AT_WORK_ON_PHONE = '[data-docked="true"]:has([data-begun="true"])';
+const AT_WORK_ON_PHONE = '[data-turn="tool"], [data-turn]:has([data-begun="true"])';
 
 /** The introduction also makes room when the reader runs a command, and when their work brings feedback or a hint. */
 function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean): void {
@@ -89,9 +89,9 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     });
     observer.observe(element);
     if (column?.firstElementChild) observer.observe(column.firstElementChild);
-    // On a phone the tool takes room from the page around the column.
-    const ofPage = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
-    if (column?.parentElement) ofPage.observe(column.parentElement);
+    // On a phone the column shrinks to the card.
+    const ofColumn = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
+    if (column) ofColumn.observe(column);
     element.addEventListener('click', act);
     const stop = terminals.subscribe(({ typedAt }, before) => {
       if (typedAt === before.typedAt) return;
@@ -100,7 +100,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     });
     return () => {
       observer.disconnect();
-      ofPage.disconnect();
+      ofColumn.disconnect();
       column?.style.removeProperty('--card');
       element.removeEventListener('click', act);
       stop();

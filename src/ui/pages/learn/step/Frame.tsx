@@ -2,6 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useRef } from 'react';
 import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { useCrop } from './crop.ts';
@@ -9,6 +10,7 @@ import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
 import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
+import { useVisibleRoom } from './use-turns.ts';
 
 /** `tasks` are done in the picture, and the terminal only echoes them. */
 export type Held = 'words' | 'tasks' | 'file' | 'terminal' | 'goal' | 'exam' | 'homework' | 'outage';
@@ -23,8 +25,8 @@ interface FrameProps {
   readonly over?: ReactNode;
   /** Stands below the picture. */
   readonly below?: ReactNode;
-  /** The picture stands between the column and what is `below`. */
-  readonly isDocked?: boolean;
+  /** On a phone, whether the picture or what is `below` has the room under the task. */
+  readonly turn?: 'picture' | 'tool';
   /** What the reader works with, which decides how the room is shared. */
   readonly holds: Held;
   /** The terminal's place is below the picture, and not in the column. */
@@ -40,7 +42,7 @@ export function Frame({
   picture,
   over,
   below,
-  isDocked = false,
+  turn,
   isSplit = false,
   holds,
   step = 0,
@@ -48,7 +50,10 @@ export function Frame({
 }: FrameProps) {
   const crop = useCrop();
   const page = useRef<HTMLDivElement>(null);
-  useSteadyPicture(page, isDocked ? step : undefined);
+  const frame = useRef<HTMLDivElement>(null);
+  const isDocked = turn !== undefined;
+  useSteadyPicture(page, turn === 'picture' ? step : undefined);
+  useVisibleRoom(frame);
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
   const tools = below && (
     <section className={styles.below} aria-label={TEXT.panels.label}>
@@ -57,10 +62,11 @@ export function Frame({
   );
   return (
     <div
+      ref={frame}
       className={styles.frame}
+      data-turn={turn}
       data-holds={holds}
       data-split={isSplit}
-      data-docked={isDocked}
       data-plain={picture === null}
       style={style}
     >
@@ -90,13 +96,23 @@ export function Frame({
         </main>
         {!isDocked && tools}
         {/* React Flow leaves a swipe inside `nopan` to the page. A cropped picture has nothing to pan to. */}
-        <section className={isDocked && crop ? `${styles.side} nopan` : styles.side} aria-label={TEXT.cluster}>
+        <section className={isDocked && crop ? `${styles.side} nopan` : styles.side} aria-label={TEXT.cluster} inert={turn === 'tool'}>
           {picture}
           {over}
         </section>
       </div>
       {isDocked && tools}
     </div>
+  );
+}
+
+/** A lesson's place in the course, and its title. A lesson of one step has that as its heading. */
+export function Title({ lesson, place }: { readonly lesson: Lesson; readonly place: string | undefined }) {
+  const hasBoth = place !== undefined && lesson.stops.length > 1;
+  return (
+    <b className={styles.title}>
+      {hasBoth && <span>{place}</span>} <span>{hasBoth ? lesson.title : (place ?? lesson.title)}</span>
+    </b>
   );
 }
 

@@ -71,12 +71,23 @@ export default function OutageCard({
       </section>
       {isJudged && run.result === 'prevented' && <Said className={styles.moral} text={stop.say} />}
       {fix === 'own' && run === undefined ? (
-        !isBusy && <Tools stop={stop} tools={tools} onAgain={() => void rewind(session, 'own')} />
+        !tools.isDocked && <OutageTools stop={stop} tools={tools} />
       ) : (
         <Source outage={outage} />
       )}
     </>
   );
+}
+
+/** The reader has tools only while they prepare a fix of their own. */
+export function OutageTools({ stop, tools }: Pick<CardProps, 'stop' | 'tools'>) {
+  const session = useSession();
+  const runs = useStore(runsStore(session));
+  const isAtWork = runs.fix === 'own' && presentRun(runs) === undefined && !runs.isBusy;
+  useEffect(() => {
+    if (!isAtWork && tools.isDocked && tools.tab !== 'picture') tools.setTab('picture');
+  });
+  return isAtWork && <Tools stop={stop} tools={tools} onAgain={() => void rewind(session, 'own')} />;
 }
 
 function Commands({ steps }: { readonly steps: readonly Step[] }) {

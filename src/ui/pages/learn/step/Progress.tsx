@@ -47,7 +47,12 @@ export function Progress({ lesson: { stops }, seen }: ProgressProps) {
           </button>
         );
       })}
-      <span>{`${present + 1} / ${stops.length}`}</span>
+      {/* A narrow header has one bar for all steps. */}
+      <span
+        role="img"
+        aria-label={LESSON.place(present + 1, stops.length, stops[present]?.name ?? '')}
+        style={{ backgroundSize: `${(100 * (present + shareOf(present))) / stops.length}% 100%` }}
+      />
     </nav>
   );
 }

@@ -35,6 +35,7 @@ import { useTools, workIn } from './use-tools.ts';
 import { isYourTurn } from './YourTurn.tsx';
 
 const OutageCard = lazy(() => import('./OutageCard.tsx'));
+const OutageTools = lazy(() => import('./OutageCard.tsx').then(({ OutageTools }) => ({ default: OutageTools })));
 
 interface StepProps extends Leading {
   readonly lesson: Lesson;
@@ -104,8 +105,16 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
       step={index}
       holds={leading.homework ? 'homework' : workIn(stop)}
       isSplit={tools.isSplit && !isAsking(state)}
-      isDocked={tools.isDocked}
-      below={(tools.isSplit || tools.isDocked) && panels}
+      turn={!tools.isDocked ? undefined : tools.tab === 'picture' || !(isAtWork || outage) ? 'picture' : 'tool'}
+      below={
+        outage && tools.isDocked ? (
+          <Boundary resetKey={index}>
+            <OutageTools stop={stop} tools={tools} />
+          </Boundary>
+        ) : (
+          (tools.isSplit || tools.isDocked) && panels
+        )
+      }
       over={
         !leading.homework && (
           <>
@@ -165,8 +174,6 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
   );
 }
 
-/** The column scrolls, or on a phone the page around it. */
 function toTop(words: HTMLElement | null): void {
   words?.parentElement?.scrollTo(0, 0);
-  words?.parentElement?.parentElement?.scrollTo(0, 0);
 }

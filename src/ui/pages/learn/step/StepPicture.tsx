@@ -18,13 +18,11 @@ import { holdTicks } from '../../../lessons/tasks/until-shown.ts';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 import { openView } from '../../../session/view.ts';
-import closeUp from './close-up.module.css';
 import { KeepCrop, useCrop } from './crop.ts';
 import { FreePlay } from './FreePlay.tsx';
 import Furniture from './Furniture.tsx';
 import { Pointers } from './Pointers.tsx';
 import styles from './picture.module.css';
-import { IntoCloseUp, SmallMap } from './SmallMap.tsx';
 import { useTarget } from './use-target.ts';
 import { WayBack } from './WayBack.tsx';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
@@ -60,9 +58,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   useWhole(isWhole);
   useTarget();
   const map = useMap(isWhole || isEarlier);
-  const isCloseUp = map !== undefined && !isLessonMap(address);
   const hasOwnCustomers = isLessonMap(address) && map?.only?.includes('users');
-  const shop = <Boundary isFloating>{hasShop && !(isWhole || isEarlier || hasOwnCustomers) && <Shop />}</Boundary>;
   return (
     <div ref={setPicture} className={styles.picture}>
       {isWhole && <Views offersFreePlay={offersFreePlay} />}
@@ -71,18 +67,9 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
           <Icon name="history" size={14} /> {LESSON.cause.broken}
         </b>
       )}
-      {isCloseUp ? (
-        <div className={closeUp.above} data-small-map="">
-          <Boundary isFloating>
-            <SmallMap map={map} />
-          </Boundary>
-          {shop}
-        </div>
-      ) : (
-        shop
-      )}
+      <Boundary isFloating>{hasShop && !(isWhole || isEarlier || hasOwnCustomers) && <Shop />}</Boundary>
       <Boundary isFloating>{symptom && !isWhole && !isEarlier && <Symptom command={symptom} />}</Boundary>
-      <div className={isCloseUp ? `${styles.stage} ${closeUp.framed}` : styles.stage}>
+      <div className={styles.stage}>
         <Boundary resetKey={own}>
           <ClusterDiagram
             isEmbedded
@@ -95,7 +82,6 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
                 {scene.live?.slowMotion &&
                   picture &&
                   createPortal(<SlowMotion notice={scene.live.slowMotion} />, picture)}
-                {map && !isCloseUp && !isLessonMap(own) && <IntoCloseUp address={own} scene={scene} />}
                 {!isWhole && <Pointers scene={scene} />}
                 {!(isWhole || isHomework) && <WayBack key={index} scene={scene} />}
                 {turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
@@ -109,7 +95,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   );
 }
 
-/** The map of which the step's other views are close-ups. An outage needs that room for its chart. */
+/** The lesson's map, if it has one and is not about an outage. */
 function useMap(isAside: boolean): LessonMap | undefined {
   const lesson = useLesson((state) => state.lesson);
   const index = useLesson((state) => state.index);

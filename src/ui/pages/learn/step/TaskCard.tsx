@@ -13,6 +13,7 @@ import { marksOf, noteInVisit, openTaskOf } from '../../../lessons/player/task-s
 import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { Example } from '../../../lessons/tasks/Example.tsx';
+import { commandsIn } from '../../../lessons/tasks/example-commands.ts';
 import { TaskList, useHints } from '../../../lessons/tasks/TaskList.tsx';
 import { TEXT } from '../../../lessons/tasks/text.ts';
 import { untilShown } from '../../../lessons/tasks/until-shown.ts';
@@ -24,6 +25,7 @@ import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
 import { DamageNotice, Feedback } from './Feedback.tsx';
 import { Conclusion, Continue } from './OffScript.tsx';
+import { fileOf, type Tab } from './use-tools.ts';
 
 const NO_TASK: Task = { text: '', until: [], solution: [] };
 
@@ -32,6 +34,11 @@ const replaces = ({ solution }: Task, mark = ''): boolean =>
   solution.some(
     (step) => typeof step === 'object' && 'write' in step && !Object.values(step.write).join().includes(mark),
   );
+
+function wayTo(tab: Tab): string {
+  const file = fileOf(tab);
+  return file !== undefined ? TEXT.file.open(file) : tab === 'picture' ? TEXT.showPicture : TEXT.openTerminal;
+}
 
 /** One task at a time, and the step's conclusion once all are done. */
 export function TaskCard({
@@ -53,7 +60,15 @@ export function TaskCard({
     if (hints.isSolution) noteInVisit(session, { sawSolution: true });
   }, [session, hints.isSolution]);
   const { request, question } = stop;
-  const { wantedFile } = tools;
+  const example = homework ? stop.example : (task?.example ?? stop.example);
+  const hasCommands = example !== undefined && commandsIn(example) !== undefined;
+  // A command's own button opens the terminal, and YAML is shown together with its file.
+  const wanted = tools.wanted === 'terminal' && hasCommands ? undefined : tools.wanted;
+  const isForLater = tools.tab === 'picture' && fileOf(wanted) !== undefined && !hasCommands;
+  const send = (line: string): void => {
+    tools.showResult();
+    void runInTerminal(session, line);
+  };
   const isSkipped = useLesson((state) => !homework && unsolvedIn(state).includes(state.index)) && !task;
   const isSolved = !task && !isSkipped;
   const hasVerdict = question && (homework || !tasks.slice(0, -1).some(({ showsAnswer }) => showsAnswer));
@@ -84,9 +99,9 @@ export function TaskCard({
           </div>
         )
       )}
-      {task && !hints.isSolution && (
+      {task && !hints.isSolution && !isForLater && (
         <Example
-          text={homework ? stop.example : (task.example ?? stop.example)}
+          text={example}
           onRun={tools.run}
           onEdit={tools.offer}
           solution={task.solution}
@@ -136,11 +151,11 @@ export function TaskCard({
         own={
           <>
             {isSkipped && <Button onClick={() => void restartStop(session)}>{LESSON.goal.alone}</Button>}
-            {wantedFile !== undefined && (
-              <Button onClick={() => tools.setTab(`file/${wantedFile}`)}>{TEXT.file.open(wantedFile)}</Button>
+            {wanted !== undefined && (
+              <Button look={tools.isDocked ? 'primary' : 'outlined'} onClick={() => tools.setTab(wanted)}>{wayTo(wanted)}</Button>
             )}
             {request !== undefined && (
-              <Button icon="play" title={request} onClick={() => void runInTerminal(session, request)}>
+              <Button icon="play" title={request} onClick={() => send(request)}>
                 {TEXT.sendRequest}
               </Button>
             )}

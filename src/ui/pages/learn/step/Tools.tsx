@@ -1,9 +1,9 @@
-import { type CSSProperties, lazy, type RefObject, type SyntheticEvent, useEffect, useState } from 'react';
+import { type CSSProperties, lazy, type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
-import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
+import { plain } from '../../../features/terminal/paint.ts';
 import { TerminalCoach } from '../../../features/terminal/TerminalCoach.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
@@ -19,10 +19,10 @@ import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback } from '../../../session/selectors.ts';
 import { describeCommand } from './commands.ts';
-import { useCrop } from './crop.ts';
 import { TEXT } from './text.ts';
 import styles from './tools.module.css';
-import { fileOf, type Tab, type ToolChoice, workIn } from './use-tools.ts';
+import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
+import { useChangingLines } from './use-turns.ts';
 
 export const Terminal = lazy(() =>
   import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
@@ -36,8 +36,7 @@ const ManifestEditor = lazy(() =>
 const WAIT_SECONDS = 30;
 /** The other panels are as tall as this many lines of the terminal. */
 const PANEL_LINES = 11;
-/** A phone has no room for both an editor and a picture that needs more of its sheet than this. */
-const TALL_PICTURE = 380;
+const MOST_SHOWN = 2_000;
 
 interface ToolsProps {
   readonly stop: Stop;
@@ -47,6 +46,8 @@ interface ToolsProps {
 }
 
 const tabsOf = (files: readonly string[]) => files.map((name) => ({ id: `file/${name}` as const, label: name }));
+
+const named = (ids: readonly Exclude<Tab, `file/${string}`>[]) => ids.map((id) => ({ id, label: TEXT.panels[id] }));
 
 /** The step's files by themselves, where the terminal has a place of its own. */
 export function Files({ stop, tools: { file, setTab, mark: marked } }: Omit<ToolsProps, 'onAgain'>) {
@@ -70,29 +71,18 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const files = isSplit ? [] : editedIn(stop);
   const lines = useLastLines(element);
   useInSightWhileGrowing(element);
-  const { hasBegun, hasFailed, isWriting, wake, rest } = useWork();
+  const hasBegun = useHasTyped();
   const file = fileOf(tab);
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const old = useLesson(({ visits, index }) => visits[index]?.printed);
   const isEarlier = usePlayback(isPast);
   const [isLarge, setIsLarge] = useState(false);
-  const [hasTouchedCode, setTouchedCode] = useState(false);
-  // The code is in a shadow root, and the buttons around it are not.
-  const touch = ({ target }: SyntheticEvent): void => {
-    if ((target as Element).shadowRoot) setTouchedCode(true);
-    wake();
-  };
-  if (hasTouchedCode && !isWriting) setTouchedCode(false);
-  /** Whether the step was over when the reader last asked for a tool. */
-  const [chosenWhenMet, setChosenWhenMet] = useState<boolean>();
-  const [first] = stop.tasks ?? [];
-  const isInPicture =
-    workIn(stop) === 'tasks' || (tools.task === 0 && first !== undefined && isForPicture(stop, first));
-  const isIdle = isDocked && (file === undefined ? isInPicture && !stop.request && !hasFailed : isMet);
-  const takesTurns = (useCrop()?.height ?? 0) > TALL_PICTURE && isDocked && file !== undefined && !isLarge;
-  const isResting = takesTurns && !isWriting;
-  const isOpen = takesTurns ? isWriting : isLarge;
-  const unfold = (): void => setChosenWhenMet(isMet);
+  useChangingLines(() => {
+    if (!isDocked || tab === 'picture') return;
+    // This closes the keyboard.
+    if (element.current?.contains(document.activeElement)) (document.activeElement as HTMLElement).blur();
+    tools.showResult();
+  });
   // A click in the picture asks kubectl, which shows the command along with the details.
   useEffect(() =>
     session.view.subscribe(({ selection }, before) => {
@@ -105,7 +95,6 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         tab === 'yaml'
       )
         return;
-      unfold();
       if (selection.type === 'object') run(describeCommand(selection.key));
       else if (goal) run('kubectl get all');
     }),
@@ -115,7 +104,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const panels = [
     'terminal' as const,
     ...(goal ? (['yaml'] as const) : []),
-    ...(files.length === 0 ? (['events'] as const) : []),
+    ...(files.length === 0 && !isDocked ? (['events'] as const) : []),
     ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
   ];
   return (
@@ -125,83 +114,41 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
       style={{ '--lines': tab === 'terminal' ? lines : PANEL_LINES } as CSSProperties}
       data-large={isLarge}
       data-tab={tab}
-      data-folded={isIdle && !isLarge && chosenWhenMet !== isMet}
-      data-resting={isResting}
       data-met={isMet}
       data-begun={hasBegun}
-      data-tall={hasTouchedCode || takesTurns || tab === 'yaml'}
-      // Without a marked line, the reader has to look through the file.
-      data-writing={isWriting || (!hasBegun && marked === undefined)}
       data-dark={isSplit || tab === 'terminal' ? '' : undefined}
     >
       <Tabs<Tab>
         label={TEXT.panels.label}
-        tabs={[...tabsOf(files), ...panels.map((id) => ({ id, label: TEXT.panels[id] }))]}
+        tabs={[...(isDocked ? named(['picture']) : []), ...tabsOf(files), ...named(panels)]}
         selected={tab}
-        onSelect={(id) => {
-          setTab(id);
-          unfold();
-          if (isDocked && fileOf(id)) wake();
-        }}
+        onSelect={setTab}
+        areBelow={isDocked}
         extra={
           <>
-            {!(isDocked && files.length > 1 && file) && (
-              <Button
-                small
-                look="plain"
-                title={TASKS.waitHelp(WAIT_SECONDS)}
-                disabled={isEarlier}
-                onClick={() => void wait(WAIT_SECONDS * 1000)}
-              >
-                {TASKS.wait(WAIT_SECONDS)}
-              </Button>
-            )}
+            <Button small look="plain" title={TASKS.waitHelp(WAIT_SECONDS)} disabled={isEarlier} onClick={() => void wait(WAIT_SECONDS * 1000)}>
+              {TASKS.wait(WAIT_SECONDS)}
+            </Button>
             {onAgain && (
               <Button small look="plain" icon="history" label={goal ? TEXT.again : TASKS.again} onClick={onAgain} />
             )}
-            <Button
-              small
-              look="plain"
-              icon={isOpen ? 'chevronDown' : 'chevronUp'}
-              label={isOpen ? TASKS.smaller : TASKS.larger}
-              onClick={() => {
-                if (!takesTurns) return setIsLarge(!isLarge);
-                unfold();
-                (isOpen ? rest : wake)();
-              }}
-            />
+            {!isDocked && (
+            <Button small look="plain" icon={isLarge ? 'chevronDown' : 'chevronUp'} label={isLarge ? TASKS.smaller : TASKS.larger} onClick={() => setIsLarge(!isLarge)} />
+            )}
           </>
         }
       >
         {/* The editor keeps its history and the terminal its size while another tab is shown. */}
         <div className={styles.panels}>
           {files.length > 0 && (
-            <div
-              className={styles.editing}
-              data-shown={file !== undefined}
-              onClickCapture={isResting ? undefined : touch}
-              onKeyDownCapture={touch}
-              // A tap has to place the cursor before the editor grows.
-              onFocusCapture={({ target }) => target.shadowRoot && setTimeout(wake)}
-            >
+            <div className={styles.editing} data-shown={file !== undefined}>
               <Boundary>
                 <ManifestEditor name={file ?? files[0]} mark={marked} />
               </Boundary>
-              {isResting && (
-                <Button className={styles.open} onClick={wake}>
-                  {TASKS.file.edit(file)}
-                </Button>
-              )}
-              {!isResting && <LastOutput onOpen={() => setTab('terminal')} />}
+              {tab !== 'picture' && <LastOutput onOpen={() => setTab('terminal')} />}
             </div>
           )}
-          <div
-            data-shown={tab === 'terminal'}
-            data-dark=""
-            onFocusCapture={({ relatedTarget }) =>
-              relatedTarget && element.current?.contains(relatedTarget) && unfold()
-            }
-          >
+          <div data-shown={tab === 'terminal'} data-dark="">
             <Boundary>
               <Terminal
                 below={stop.tasks?.[tools.task] === undefined && <TerminalCoach isInLesson />}
@@ -212,7 +159,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
               />
             </Boundary>
           </div>
-          {file === undefined && tab !== 'terminal' && (
+          {file === undefined && tab !== 'terminal' && tab !== 'picture' && (
             <div className={styles[tab]}>
               <Boundary resetKey={tab}>
                 {tab === 'yaml' ? (
@@ -226,6 +173,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
             </div>
           )}
         </div>
+        {tools.showsResult && <Result onOpen={() => setTab('terminal')} />}
       </Tabs>
     </div>
   );
@@ -268,24 +216,25 @@ function useLastLines(tools: RefObject<HTMLElement | null>): number {
   return lines;
 }
 
-/** The reader writes from touching the editor until a command succeeds, and has begun with either of the two. */
-function useWork(): {
-  readonly hasBegun: boolean;
-  readonly hasFailed: boolean;
-  readonly isWriting: boolean;
-  wake(): void;
-  rest(): void;
-} {
+/** Whether the reader has run a command since the tools appeared. */
+function useHasTyped(): boolean {
   const typedAt = useStore(terminalsStore(useSession()), (state) => state.typedAt);
-  const hasFailed = useStore(latestStore(useSession()), ({ output = '' }) => errorIn(output) !== undefined);
-  const [seen, setSeen] = useState({ isTouched: false, typedAt });
-  return {
-    hasFailed,
-    hasBegun: seen.isTouched || typedAt !== seen.typedAt,
-    isWriting: typedAt === seen.typedAt ? seen.isTouched : hasFailed,
-    wake: () => setSeen({ isTouched: true, typedAt }),
-    rest: () => setSeen({ isTouched: false, typedAt }),
-  };
+  const [first] = useState(typedAt);
+  return typedAt !== first;
+}
+
+/** Below the picture, what the command that it shows has printed. */
+function Result({ onOpen }: { onOpen(): void }) {
+  const output = useStore(terminalsStore(useSession()), ({ shown, typedAt }) => {
+    const printed = shown && typedAt?.terminal === shown.id ? shown.text.slice(Math.max(0, typedAt.end - shown.from)) : '';
+    // The first line is the command itself, and the last one the prompt.
+    return plain(printed.slice(0, MOST_SHOWN)).replace(/^.*\n?|\$ $/g, '').trim();
+  });
+  return (
+    <button type="button" className={styles.last} data-dark="" data-warns={output.includes('Warning:')} onClick={onOpen}>
+      <samp>{output || '…'}</samp>
+    </button>
+  );
 }
 
 /** Below the editor, the answer to Apply or to a request. An error stands with the task instead. */

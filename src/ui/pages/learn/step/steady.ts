@@ -28,10 +28,6 @@ function hold(page: HTMLElement): void {
   page.setAttribute('data-steady', '');
 }
 
-/** Scrolls a part of the column into sight, but does not move a picture that keeps its place. */
 export function scrollInColumn(element: Element | null | undefined, block: ScrollLogicalPosition): void {
-  const page = element?.closest('[data-steady]');
-  const top = page?.scrollTop;
   element?.scrollIntoView({ block });
-  page?.scrollTo({ top });
 }

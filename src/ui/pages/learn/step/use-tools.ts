@@ -14,12 +14,13 @@ import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Held } from './Frame.tsx';
 
-export type Tab = 'terminal' | 'events' | 'yaml' | 'cause' | `file/${string}`;
+/** The picture is a tab only on a phone. */
+export type Tab = 'picture' | 'terminal' | 'events' | 'yaml' | 'cause' | `file/${string}`;
 
 export interface ToolChoice {
   /** The files stand below the task and the other tabs below the picture. Otherwise all are one row of tabs below the task. */
   readonly isSplit: boolean;
-  /** On a phone they stay at the bottom of the screen in a step that needs them. */
+  /** On a phone they take turns with the picture, and their tabs are at the bottom of the screen. */
   readonly isDocked: boolean;
   /** The number of the open task, or -1. */
   readonly task: number;
@@ -29,12 +30,16 @@ export interface ToolChoice {
   readonly file: string | undefined;
   /** The number of the open task, if the terminal should have the keyboard for it. */
   readonly turn: number | undefined;
-  /** The file that the open task is about, if the reader is looking elsewhere. */
-  readonly wantedFile: string | undefined;
+  /** Where the open task is done, if that is out of sight. */
+  readonly wanted: Tab | undefined;
+  /** The picture has its turn because of a command, whose output stands below it. */
+  readonly showsResult: boolean;
   readonly mark: string | undefined;
   readonly element: RefObject<HTMLDivElement | null>;
   setTab(tab: Tab): void;
   setMark(mark: string): void;
+  /** On a phone, gives the picture its turn. */
+  showResult(): void;
   /** Shows the terminal, and runs a command there. */
   run(line: string): void;
   /** The same, but the command waits at the prompt. */
@@ -89,10 +94,15 @@ interface Chosen {
   readonly file: string | undefined;
   readonly panel: Tab;
   readonly mark?: string;
+  /** Why the picture is in front of that tab, where the two take turns. */
+  readonly picture?: 'chosen' | 'result';
 }
 
 const withTab = (chosen: Chosen, tab: Tab | undefined): Chosen =>
   tab === undefined ? chosen : { ...chosen, tab, ...(fileOf(tab) ? { file: fileOf(tab) } : { panel: tab }) };
+
+const opened = (chosen: Chosen, tab: Tab): Chosen =>
+  tab === 'picture' ? { ...chosen, picture: 'chosen' } : withTab({ ...chosen, picture: undefined }, tab);
 
 const CHANGES = /^(sleep|kubectl (apply|create|delete|label|run|scale|set|taint)) /;
 
@@ -107,7 +117,7 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
   const isCrowded = useLesson((state) => needsMoreRoom(state, stop));
   // Homework lists all tasks at once, which would leave the terminal a few short lines.
   const isSplit = useMedia(SPLIT) && (isCrowded || (isHomework && isWorkedOn(stop)));
-  const isDocked = useMedia(STACKED) && ['file', 'terminal', 'tasks', 'goal'].includes(workIn(stop));
+  const isDocked = useMedia(STACKED) && workIn(stop) !== 'words';
   // On a touch screen the keyboard would cover the task.
   const hasKeys = !useMedia('(pointer: coarse)');
   const task = useLesson((state) => (state.preparing === undefined ? openTaskOf(state) : 0));
@@ -116,35 +126,41 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
   const wanted = open && tabFor(stop, open);
   const [file] = editedIn(stop);
   const tab = file === undefined ? 'terminal' : (`file/${file}` as const);
-  const first = withTab({ index, task, tab, file, panel: 'terminal' }, wanted);
+  const first = withTab({ index, task, tab, file, panel: 'terminal', picture: 'chosen' }, wanted);
   const [chosen, choose] = useState(first);
   if (chosen.index !== index || (chosen.panel === 'cause' && !isMet)) choose(first);
   else if (chosen.task !== task) {
     const isReading = chosen.tab === 'terminal' && !isSplit && !onlyChanges(stop.tasks?.[chosen.task]);
-    choose(withTab({ ...chosen, task, mark: undefined }, isReading ? undefined : wanted));
+    choose(withTab({ ...chosen, task, mark: undefined }, isReading || isDocked ? undefined : wanted));
   }
   // What the last task asked to look for stays marked until another task has a mark of its own.
   const marking = stop.tasks?.slice(0, task < 0 ? undefined : task + 1).findLast(({ mark }) => mark !== undefined);
-  const shownFile = isSplit ? chosen.file : fileOf(chosen.tab);
+  const shown = isDocked && chosen.picture ? 'picture' : isSplit ? chosen.panel : chosen.tab;
+  const shownFile = isSplit ? chosen.file : fileOf(shown);
+  // Some tasks can be done both in the picture and in a tool.
+  const place = isDocked && open && isForPicture(stop, open) && !(shownFile && shown === wanted) ? 'picture' : wanted;
+  const isInSight = isDocked ? place === shown : fileOf(place) === undefined || fileOf(place) === shownFile;
   const isTyping = open ? isTyped(stop, open) : stop.goal !== undefined && !isMet;
   return {
     element,
     isSplit,
     isDocked,
     task,
-    tab: isSplit ? chosen.panel : chosen.tab,
+    tab: shown,
     file: shownFile,
-    wantedFile: fileOf(wanted) === shownFile ? undefined : fileOf(wanted),
-    turn: isTyping && hasKeys ? task : undefined,
+    wanted: isInSight ? undefined : place,
+    showsResult: isDocked && chosen.picture === 'result',
+    turn: isTyping && hasKeys && shown !== 'picture' ? task : undefined,
     mark: chosen.mark ?? marking?.mark ?? stop.mark,
-    setTab: (other) => choose((before) => withTab(before, other)),
+    setTab: (other) => choose((before) => opened(before, other)),
+    showResult: () => choose((before) => ({ ...before, picture: 'result' })),
     run(line) {
-      choose((before) => withTab(before, 'terminal'));
+      choose((before) => opened(before, 'terminal'));
       element.current?.scrollIntoView({ block: 'nearest' });
       void runInTerminal(session, line);
     },
     offer(offered) {
-      choose((before) => withTab(before, 'terminal'));
+      choose((before) => opened(before, 'terminal'));
       terminalsStore(session).setState({ offered });
     },
     setMark: (mark) => choose((before) => ({ ...before, mark })),
