@@ -15,6 +15,7 @@ const SHAPES = {
   undo: <path d="M5.5 3 2.5 6l3 3m-3-3h7a3.5 3.5 0 0 1 0 7H6" />,
   save: <path d="M8 2.5v7m-3-3 3 3 3-3M2.5 11.5v2h11v-2" />,
   close: <path d="m4 4 8 8m0-8-8 8" />,
+  backspace: <path d="M5.5 3.5H14v9H5.5L1.5 8zM7.5 6l4 4m0-4-4 4" />,
   chevronDown: <path d="m4 6 4 4 4-4" />,
   chevronUp: <path d="m4 10 4-4 4 4" />,
   terminal: <path d="m3 4 4 4-4 4m6 0h4" />,

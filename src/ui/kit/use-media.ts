@@ -15,6 +15,8 @@ export function useMedia(query: string): boolean {
 
 /** Panels are sheets below this width. */
 export const PHONE = '(max-width: 759px)';
+/** The reader points with a finger, and has no keys but those on the screen. */
+export const TOUCH = '(pointer: coarse)';
 /** The guide has a column from this width on. */
 export const MEDIUM = '(min-width: 1000px)';
 /** A picture has enough width beside an open panel. */

@@ -14,7 +14,9 @@ import {
   keymap,
   lineNumbers,
   placeholder,
+  ViewPlugin,
 } from '@codemirror/view';
+import { TOUCH } from '../../kit/use-media.ts';
 import type { Session } from '../../session/session.ts';
 import { colours, plainGutter, theme } from './colours.ts';
 import { editorStore, type Remark } from './editor-store.ts';
@@ -113,7 +115,12 @@ function extensions(session: Session, { apply, changed, beginner, emptyText, mor
   };
   return [
     beginner
-      ? [EditorView.lineWrapping, plainGutter, keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab])]
+      ? [
+          EditorView.lineWrapping,
+          plainGutter,
+          keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
+          keysForTouch(session),
+        ]
       : [],
     autocompletion({ override: [completeLesson, completeManifest(session), completeCode(session)], icons: false }),
     more,
@@ -131,6 +138,17 @@ function extensions(session: Session, { apply, changed, beginner, emptyText, mor
     }),
   ];
 }
+
+/** Only a touch screen loads them. Without them the editor still works. */
+const keysForTouch = (session: Session): Extension =>
+  ViewPlugin.define((view) => {
+    if (matchMedia(TOUCH).matches)
+      import('./touch-keys.ts').then(
+        ({ touchKeys }) => view.dispatch({ effects: StateEffect.appendConfig.of(touchKeys(session)) }),
+        () => {},
+      );
+    return {};
+  });
 
 function basics(label: string): Extension {
   // People press Escape to close a list that may have closed already. If it left the editor, their next letters would be shortcuts.

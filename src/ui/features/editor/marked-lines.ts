@@ -1,5 +1,6 @@
 import { Compartment, StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
+import { TOUCH } from '../../kit/use-media.ts';
 import { scrollToLineAt } from './scroll.ts';
 import { shifted } from './yaml-tree.ts';
 
@@ -44,5 +45,6 @@ export function pasteBelow(view: EditorView, text: string, lines: string): void 
   // The editor fits a paste to the schema only once that has loaded, and never in homework.
   const indented = shifted(lines.trimEnd().split('\n'), depth).join('\n');
   view.dispatch(view.state.replaceSelection(indented), { userEvent: 'input.paste', scrollIntoView: true });
-  view.focus();
+  // A phone's keyboard would hide what was inserted.
+  if (!matchMedia(TOUCH).matches) view.focus();
 }

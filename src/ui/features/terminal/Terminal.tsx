@@ -3,11 +3,10 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { MayTakeFocus } from '../../kit/late-focus.ts';
-import { useMedia } from '../../kit/use-media.ts';
+import { TOUCH, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { CommandLine } from './command-line.ts';
 import { DownloadBar } from './DownloadBar.tsx';
-import { NextWords } from './NextWords.tsx';
 import { PausedBar } from './PausedBar.tsx';
 import { plain } from './paint.ts';
 import { Screen } from './screen.ts';
@@ -18,6 +17,8 @@ import { TEXT } from './text.ts';
 import { takeTypedAhead } from './type-ahead.ts';
 
 export const FileEditor = lazy(() => import('./FileEditor.tsx'));
+
+const NextWords = lazy(() => import('./NextWords.tsx').then(({ NextWords }) => ({ default: NextWords })));
 
 /** xterm.js measures its letters once; without the font it takes the system's. */
 const font = document.fonts.load('1em "JetBrains Mono"').catch(() => []);
@@ -84,10 +85,13 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
   const mayTakeFocus = use(MayTakeFocus);
   const since = old?.[id] ?? 0;
   const [note, setNote] = useState('');
-  const isTouch = useMedia('(pointer: coarse)');
+  const isTouch = useMedia(TOUCH);
   const commandLine = useRef<CommandLine>(null);
   const [typed, setTyped] = useState('');
-  const isBusy = useStore(terminalsStore(session), ({ shown }) => shown?.waitsFor === 'nothing' && !shown.isClosed);
+  const isBusy = useStore(
+    terminalsStore(session),
+    ({ shown }) => shown?.isClosed === false && (isTouch ? shown.waitsFor !== 'command' : shown.waitsFor === 'nothing'),
+  );
   // The input has to work from the moment at which it appears. In a busy browser, an ordinary effect runs seconds later.
   useLayoutEffect(() => {
     if (host.current === null || input.current === null) return;
@@ -157,13 +161,16 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
         )}
       </div>
       {isTouch && (
-        <NextWords
-          terminal={id}
-          line={typed}
-          onWord={(word) => commandLine.current?.choose(word)}
-          onErase={() => commandLine.current?.eraseWord()}
-          onEnter={() => commandLine.current?.enter()}
-        />
+        <Boundary isFloating>
+          <NextWords
+            terminal={id}
+            line={typed}
+            onWord={(word) => commandLine.current?.choose(word)}
+            onEarlier={() => commandLine.current?.recallEarlier()}
+            onErase={() => commandLine.current?.eraseWord()}
+            onEnter={() => commandLine.current?.enter()}
+          />
+        </Boundary>
       )}
     </>
   );

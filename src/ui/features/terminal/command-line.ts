@@ -21,7 +21,7 @@ export class CommandLine {
 
   private readonly keys: Readonly<Record<string, () => void>> = {
     Enter: () => this.enter(),
-    ArrowUp: () => this.recall(this.back + 1),
+    ArrowUp: () => this.recallEarlier(),
     ArrowDown: () => this.recall(this.back - 1),
     PageUp: () => this.screen.xterm.scrollPages(-1),
     PageDown: () => this.screen.xterm.scrollPages(1),
@@ -80,7 +80,8 @@ export class CommandLine {
   /** Puts a command at the prompt without running it. The cursor takes the place of its dots, if it has any. */
   offer(command: string): void {
     const [before = '', ...after] = command.includes('…') ? command.split('…') : [`${command} `];
-    if (before !== '') this.input.focus();
+    // On a touch screen the keyboard opens only for the dots. Other words can be tapped.
+    if (before !== '' && (after.length > 0 || !this.onEdit)) this.input.focus();
     this.set(before, after.join('…'));
   }
 
@@ -91,6 +92,10 @@ export class CommandLine {
       if (i > 0) this.enter();
       this.set(line, '');
     }
+  }
+
+  recallEarlier(): void {
+    this.recall(this.back + 1);
   }
 
   eraseWord(): void {

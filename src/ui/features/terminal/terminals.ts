@@ -143,7 +143,8 @@ function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | 
   const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
   const reader = readerOf(session);
   const output = reader.unshown?.place === reader.shownPlace ? reader.unshown.text : '';
-  if (isSame && answer.text + output === '' && answer.download === known.download && answer.changeAt === known.changeAt) return;
+  if (isSame && answer.text + output === '' && answer.download === known.download && answer.changeAt === known.changeAt)
+    return;
   reader.unshown = undefined;
   reader.added = (known ? reader.added : 0) + output.length;
   const text = beforeLastLine((known?.text ?? '') + answer.text, output).slice(-MOST);

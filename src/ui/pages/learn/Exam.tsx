@@ -78,7 +78,13 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
         isDocked &&
         (marks ? (
           <div className={`${tools.tools} ${tools.docked}`} data-tab={tab}>
-            <Tabs label={STEP.panels.label} tabs={RESULT_TABS.map((id) => ({ id, label: STEP.panels[id] }))} selected={tab} onSelect={setTab} areBelow>
+            <Tabs
+              label={STEP.panels.label}
+              tabs={RESULT_TABS.map((id) => ({ id, label: STEP.panels[id] }))}
+              selected={tab}
+              onSelect={setTab}
+              areBelow
+            >
               <div className={tools.panels}>{terminal}</div>
             </Tabs>
           </div>

@@ -18,7 +18,6 @@ import styles from './card.module.css';
 import { GoalCard } from './GoalCard.tsx';
 import { Narration } from './Narration.tsx';
 import { Conclusion, Continue } from './OffScript.tsx';
-import { scrollInColumn } from './steady.ts';
 import { TaskCard } from './TaskCard.tsx';
 import type { ToolChoice } from './use-tools.ts';
 import { isYourTurn, waitsForReader, YourTurn } from './YourTurn.tsx';
@@ -47,7 +46,8 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
   const card = useRef<HTMLElement>(null);
   // Where the column is too short for everything, the introduction makes room once the reader has got somewhere.
   useEffect(() => {
-    if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question))) scrollInColumn(card.current, 'start');
+    if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question)))
+      card.current?.scrollIntoView({ block: 'start' });
   }, [task, isOver, stop]);
   useKeptInSight(card, isSet && isWorkedOn(stop) && !isOpen);
   return (
@@ -76,7 +76,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     const column = element.closest('main');
     let height = element.offsetHeight;
     let hasActed = false;
-    const show = (): void => scrollInColumn(element, 'start');
+    const show = (): void => void element.scrollIntoView({ block: 'start' });
     const act = (): void => {
       hasActed = true;
     };

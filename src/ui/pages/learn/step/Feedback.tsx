@@ -16,7 +16,6 @@ import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
 import { adviceOn, answerToLoss } from './advice.ts';
-import { scrollInColumn } from './steady.ts';
 import { useTrouble } from './use-trouble.ts';
 
 interface FeedbackProps {
@@ -86,8 +85,8 @@ function StartAgain() {
 
 /** On a phone the card has often scrolled away by the time that a command fails. */
 function intoSight(element: HTMLElement | null): void {
-  scrollInColumn(element?.parentElement, 'start');
+  element?.parentElement?.scrollIntoView({ block: 'start' });
   uncover(element);
 }
 
-const uncover = (element: HTMLElement | null): void => scrollInColumn(element, 'nearest');
+const uncover = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });

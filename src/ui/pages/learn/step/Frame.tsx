@@ -1,8 +1,8 @@
 /** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
 
 import { type CSSProperties, type ReactNode, useRef } from 'react';
-import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { useCrop } from './crop.ts';
@@ -90,13 +90,17 @@ export function Frame({
         <EarlierVersion />
       </header>
       <div ref={page} className={styles.page}>
-        <main className={styles.column}>
+        <main className={styles.column} data-task="">
           {words}
           {children}
         </main>
         {!isDocked && tools}
         {/* React Flow leaves a swipe inside `nopan` to the page. A cropped picture has nothing to pan to. */}
-        <section className={isDocked && crop ? `${styles.side} nopan` : styles.side} aria-label={TEXT.cluster} inert={turn === 'tool'}>
+        <section
+          className={isDocked && crop ? `${styles.side} nopan` : styles.side}
+          aria-label={TEXT.cluster}
+          inert={turn === 'tool'}
+        >
           {picture}
           {over}
         </section>

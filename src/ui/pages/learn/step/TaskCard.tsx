@@ -152,7 +152,9 @@ export function TaskCard({
           <>
             {isSkipped && <Button onClick={() => void restartStop(session)}>{LESSON.goal.alone}</Button>}
             {wanted !== undefined && (
-              <Button look={tools.isDocked ? 'primary' : 'outlined'} onClick={() => tools.setTab(wanted)}>{wayTo(wanted)}</Button>
+              <Button look={tools.isDocked ? 'primary' : 'outlined'} onClick={() => tools.setTab(wanted)}>
+                {wayTo(wanted)}
+              </Button>
             )}
             {request !== undefined && (
               <Button icon="play" title={request} onClick={() => send(request)}>

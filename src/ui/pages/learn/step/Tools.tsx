@@ -126,14 +126,26 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         areBelow={isDocked}
         extra={
           <>
-            <Button small look="plain" title={TASKS.waitHelp(WAIT_SECONDS)} disabled={isEarlier} onClick={() => void wait(WAIT_SECONDS * 1000)}>
+            <Button
+              small
+              look="plain"
+              title={TASKS.waitHelp(WAIT_SECONDS)}
+              disabled={isEarlier}
+              onClick={() => void wait(WAIT_SECONDS * 1000)}
+            >
               {TASKS.wait(WAIT_SECONDS)}
             </Button>
             {onAgain && (
               <Button small look="plain" icon="history" label={goal ? TEXT.again : TASKS.again} onClick={onAgain} />
             )}
             {!isDocked && (
-            <Button small look="plain" icon={isLarge ? 'chevronDown' : 'chevronUp'} label={isLarge ? TASKS.smaller : TASKS.larger} onClick={() => setIsLarge(!isLarge)} />
+              <Button
+                small
+                look="plain"
+                icon={isLarge ? 'chevronDown' : 'chevronUp'}
+                label={isLarge ? TASKS.smaller : TASKS.larger}
+                onClick={() => setIsLarge(!isLarge)}
+              />
             )}
           </>
         }
@@ -226,12 +238,21 @@ function useHasTyped(): boolean {
 /** Below the picture, what the command that it shows has printed. */
 function Result({ onOpen }: { onOpen(): void }) {
   const output = useStore(terminalsStore(useSession()), ({ shown, typedAt }) => {
-    const printed = shown && typedAt?.terminal === shown.id ? shown.text.slice(Math.max(0, typedAt.end - shown.from)) : '';
+    const printed =
+      shown && typedAt?.terminal === shown.id ? shown.text.slice(Math.max(0, typedAt.end - shown.from)) : '';
     // The first line is the command itself, and the last one the prompt.
-    return plain(printed.slice(0, MOST_SHOWN)).replace(/^.*\n?|\$ $/g, '').trim();
+    return plain(printed.slice(0, MOST_SHOWN))
+      .replace(/^.*\n?|\$ $/g, '')
+      .trim();
   });
   return (
-    <button type="button" className={styles.last} data-dark="" data-warns={output.includes('Warning:')} onClick={onOpen}>
+    <button
+      type="button"
+      className={styles.last}
+      data-dark=""
+      data-warns={output.includes('Warning:')}
+      onClick={onOpen}
+    >
       <samp>{output || '…'}</samp>
     </button>
   );

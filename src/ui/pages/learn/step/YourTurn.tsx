@@ -7,6 +7,7 @@ import { longestPiece } from '../../../../scene/kit/wires.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
 import { Prose } from '../../../kit/Prose.tsx';
+import { TOUCH, useMedia } from '../../../kit/use-media.ts';
 import { next } from '../../../lessons/player/runner.ts';
 import { type LessonState, stopOf } from '../../../lessons/player/store.ts';
 import { TEXT } from '../../../lessons/player/text.ts';
@@ -55,6 +56,8 @@ const kindIn = (word?: string): string | undefined => word?.replace(/^(node|pod|
 function Prompt({ command, onRun }: { readonly command: string; onRun(): void }) {
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState<string>();
+  // A phone's keyboard would cover the picture.
+  const isTouch = useMedia(TOUCH);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const typed = wordsOf(line);
@@ -69,7 +72,7 @@ function Prompt({ command, onRun }: { readonly command: string; onRun(): void })
         data-dark=""
         aria-label={TEXT.yourTurn.command}
         aria-invalid={problem !== undefined}
-        data-focus=""
+        data-focus={isTouch ? undefined : ''}
         autoCapitalize="none"
         autoComplete="off"
         autoCorrect="off"

@@ -27,7 +27,3 @@ function hold(page: HTMLElement): void {
   page.style.setProperty('--steady', `${page.querySelector('main')?.getBoundingClientRect().height}px`);
   page.setAttribute('data-steady', '');
 }
-
-export function scrollInColumn(element: Element | null | undefined, block: ScrollLogicalPosition): void {
-  element?.scrollIntoView({ block });
-}

@@ -7,7 +7,7 @@ import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { hasControllerCode } from '../../../../model/operators.ts';
 import { runInTerminal } from '../../../features/terminal/run.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
-import { useMedia } from '../../../kit/use-media.ts';
+import { TOUCH, useMedia } from '../../../kit/use-media.ts';
 import type { LessonState } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-steps.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -119,7 +119,7 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
   const isSplit = useMedia(SPLIT) && (isCrowded || (isHomework && isWorkedOn(stop)));
   const isDocked = useMedia(STACKED) && workIn(stop) !== 'words';
   // On a touch screen the keyboard would cover the task.
-  const hasKeys = !useMedia('(pointer: coarse)');
+  const hasKeys = !useMedia(TOUCH);
   const task = useLesson((state) => (state.preparing === undefined ? openTaskOf(state) : 0));
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const open = stop.tasks?.[task];
