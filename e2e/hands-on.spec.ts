@@ -172,15 +172,6 @@ test('work survives a reload and going back, and a step can be started again or 
   await expect(page.getByRole('button', { name: /Deployment shop/ }).first()).toBeVisible();
 });
 
-test('on a phone the task and Apply are in sight together, and then the result', { tag: '@long' }, async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('learn/services.html#3');
-  const controls = [button(page, APPLY), button(page, SEND)];
-  for (const control of controls) await expect(control).toBeInViewport({ ratio: 1, timeout: 90_000 });
-  await button(page, APPLY).click();
-  for (const part of [page.locator('[data-id="result"]'), ...controls]) await expect(part).toBeInViewport({ ratio: 1 });
-});
-
 test('a saved step beyond the end of a rewritten lesson opens its last one', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/services.html#40');
   await expect(page.getByRole('heading', { name: step(6).name })).toBeVisible({ timeout: 90_000 });

@@ -81,6 +81,7 @@ test.describe('on a phone', () => {
 
   test('further terminals leave Enter free', { tag: '@long' }, async ({ page }) => {
     await page.goto('learn/no-answer.html?seed=1#1');
+    await page.getByRole('tab', { name: say('tasks.terminal') }).tap();
     const another = button(page, say('terminal.another'));
     for (const id of ['2', '3']) {
       await another.tap();
@@ -94,6 +95,7 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await page.goto('learn/deployments.html#1');
+    await page.getByRole('tab', { name: 'shop.yaml' }).tap();
     const lines = page.getByRole('textbox', { name: like('tasks.file.editor') }).locator('.cm-line');
     await lines.filter({ hasText: 'replicas' }).tap();
     for (const line of [0, 16]) await expect(lines.nth(line)).toBeInViewport();

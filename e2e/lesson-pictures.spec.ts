@@ -2,7 +2,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { openTab } from './keys.ts';
 import { builtIn, hintText, stopAt, taskText } from './lesson-text.ts';
 import { openTask, picture } from './steps.ts';
-import { pattern, say } from './words.ts';
+import { say } from './words.ts';
 
 const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();
 const onward = (page: Page): Locator => page.getByRole('button', { name: say('lesson.goOn'), exact: true });
@@ -46,7 +46,7 @@ test.describe('on a phone', { tag: '@long' }, () => {
     await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(14);
     for (const replicas of [2, 3, 4, 5]) {
       await more.tap();
-      await expect(page.getByRole('log')).toContainText(`--replicas=${replicas}`);
+      await expect(page.locator('[role=log]')).toContainText(`--replicas=${replicas}`);
       await expect(picture(page)).toContainText(String(replicas));
     }
     await expect(page.getByRole('heading', { name: taskText(stop, 2) })).toBeInViewport();
@@ -54,45 +54,5 @@ test.describe('on a phone', { tag: '@long' }, () => {
     await picture(page).locator('[data-part^="Pod/"]').first().tap();
     await expect(page.getByRole('log')).toContainText('kubectl describe pod');
     await expect(page.getByRole('log')).not.toContainText('kubectl delete');
-  });
-
-  test('a command runs with one tap, and another is put together from words', async ({ page }) => {
-    await page.goto('learn/first-pod.html#1');
-    await page.getByRole('button', { name: pattern`^${say('tasks.run')}: kubectl run shop` }).tap();
-    await expect(page.getByRole('log')).toContainText('pod/shop created');
-    for (const name of [
-      'kubectl',
-      'get',
-      'nodes',
-      say('terminal.words.erase'),
-      'pods',
-      'shop',
-      say('terminal.words.enter'),
-    ])
-      await page
-        .getByRole('group', { name: say('terminal.words.label') })
-        .getByRole('button', { name, exact: true })
-        .tap();
-    await expect(page.getByRole('log')).toContainText(/kubectl get pods shop\s*NAME +READY/);
-  });
-
-  test('a tall picture stays readable and takes turns with the editor, and the way on stays in sight', async ({
-    page,
-  }) => {
-    await page.goto('learn/network-policy.html#2');
-    const edit = page.getByRole('button', { name: say('tasks.file.edit', { names: 'policy.yaml' }) });
-    await expect(edit).toBeVisible({ timeout: 90_000 });
-    await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(11);
-    await edit.tap();
-    await expect(page.locator('.cm-line.marked')).toBeInViewport();
-    await page.setViewportSize({ width: 390, height: 500 });
-    await expect(onward(page)).toBeInViewport({ ratio: 1 });
-  });
-
-  test('an example is inserted at its place, and the whole picture stays in sight', async ({ page }) => {
-    await page.goto('learn/probes.html#2');
-    await page.getByRole('button', { name: say('tasks.insert') }).tap();
-    await expect(page.locator('.cm-line', { hasText: 'httpGet' })).toHaveText(/^ {12}httpGet:$/);
-    await expect(page.locator('[data-view]')).toBeInViewport({ ratio: 0.99 });
   });
 });

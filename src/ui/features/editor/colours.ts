@@ -130,7 +130,7 @@ export const theme = EditorView.theme({
   },
   // At the edge of a narrow editor, the count would lie over its line.
   '@container (width < 30rem)': {
-    '.cm-line[data-count]::after': { float: 'none', position: 'static', marginLeft: '1em' },
+    '.cm-line[data-count]::after': { float: 'none', display: 'inline-block', position: 'static', marginLeft: '1em' },
   },
   '.key': { color: 'var(--focus)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },

@@ -4,7 +4,7 @@ import { type OfferSources, tapOffersAt } from './tap-offers.ts';
 const objects = [
   {
     metadata: { name: 'a', labels: { app: 'shop', 'pod-template-hash': 'x' } },
-    spec: { ports: [{ containerPort: 8080 }] },
+    spec: { ports: [{ containerPort: 7070 }] },
   },
   { metadata: { name: 'b', labels: { app: 'blog' } } },
 ];
@@ -16,7 +16,7 @@ const linesAfter = (text: string, sources: Partial<OfferSources> = {}): string[]
 
 it('offers the other values that a field has in the cluster', () => {
   expect(linesAfter('selector:\n  app: shop')).toEqual(['  app: blog']);
-  expect(linesAfter('ports:\n  - targetPort: 80')).toEqual(['  - targetPort: 8080']);
+  expect(linesAfter('ports:\n  - targetPort: 80')).toContain('  - targetPort: 7070');
 });
 
 it('puts what the task names first, without its placeholders and field names', () => {

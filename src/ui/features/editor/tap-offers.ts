@@ -19,6 +19,7 @@ export interface OfferSources {
 }
 
 const MOST_OFFERS = 30;
+const USUAL_PORTS = ['80', '443', '3000', '8000', '8080', '9090'];
 const LABELS = /^(selector|matchLabels|labels|nodeSelector)$/;
 const OF_THE_SYSTEM = /^\w+\/(kube-[\w-]+|local-path-storage|ingress-nginx)\//;
 const KINDS = 'Pod Service Deployment StatefulSet ConfigMap Secret PersistentVolumeClaim ServiceAccount Role'.split(
@@ -77,7 +78,8 @@ function valuesFor(before: string, after: string, key: string, value: string, so
     )
     .map((one) => one.value)
     .sort();
-  if (isPort(key)) return [...pairs, ...numbers, ...inUse];
+  if (isPort(key))
+    return [...pairs, ...numbers, ...[...inUse, ...USUAL_PORTS].sort((one, other) => Number(one) - Number(other) || 0)];
   if (type === 'integer') {
     const count = Number(value) || 0;
     return [...pairs, ...numbers, ...[count - 1, count + 1].filter((one) => one >= 0).map(String), ...inUse];

@@ -1,6 +1,6 @@
 import { Queue } from '../../../client/queue.ts';
+import type { TerminalAnswer } from '../../../model/channel/query.ts';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
-import type { TerminalView } from '../../../model/protocol/terminal.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -58,7 +58,7 @@ async function untilFree(session: Session, id: string, mostMs: number): Promise<
 }
 
 /** A terminal without its text. */
-export const lookAt = ({ source }: Session, id: string): Promise<TerminalView> =>
+export const lookAt = ({ source }: Session, id: string): Promise<TerminalAnswer> =>
   source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
 
 export const lastCommandAt = async ({ source }: Session, id: string): Promise<string> =>

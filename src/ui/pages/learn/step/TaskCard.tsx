@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
-import { runInTerminal } from '../../../features/terminal/run.ts';
+import { lookAt, runInTerminal } from '../../../features/terminal/run.ts';
+import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { Prose } from '../../../kit/Prose.tsx';
@@ -78,7 +79,14 @@ export function TaskCard({
       <Question isHeld />
     </>
   );
+  /** A solution that ends with a command that only reads has its effect in the terminal. */
+  const showEffect = async (): Promise<void> => {
+    const last = task?.solution.at(-1);
+    const { changeAt } = await lookAt(session, terminalsStore(session).getState().current);
+    tools.setTab(typeof last === 'string' && last !== request && changeAt === undefined ? 'terminal' : 'picture');
+  };
   const showResult = (): Promise<boolean> => {
+    if (tools.isDocked) void showEffect();
     session.source.speed(stop.speed ?? 1);
     session.source.play();
     return untilShown(session, index === tasks.length - 1);
@@ -156,7 +164,7 @@ export function TaskCard({
                 {wayTo(wanted)}
               </Button>
             )}
-            {request !== undefined && (
+            {request !== undefined && !(tools.isDocked && wanted) && (
               <Button icon="play" title={request} onClick={() => send(request)}>
                 {TEXT.sendRequest}
               </Button>

@@ -96,13 +96,16 @@ interface Chosen {
   readonly mark?: string;
   /** Why the picture is in front of that tab, where the two take turns. */
   readonly picture?: 'chosen' | 'result';
+  readonly hasOpenedTool?: boolean;
 }
 
 const withTab = (chosen: Chosen, tab: Tab | undefined): Chosen =>
   tab === undefined ? chosen : { ...chosen, tab, ...(fileOf(tab) ? { file: fileOf(tab) } : { panel: tab }) };
 
 const opened = (chosen: Chosen, tab: Tab): Chosen =>
-  tab === 'picture' ? { ...chosen, picture: 'chosen' } : withTab({ ...chosen, picture: undefined }, tab);
+  tab === 'picture'
+    ? { ...chosen, picture: 'chosen' }
+    : withTab({ ...chosen, picture: undefined, hasOpenedTool: true }, tab);
 
 const CHANGES = /^(sleep|kubectl (apply|create|delete|label|run|scale|set|taint)) /;
 
@@ -148,7 +151,8 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
     task,
     tab: shown,
     file: shownFile,
-    wanted: isInSight ? undefined : place,
+    // A phone has room for one button beside the hint. A request takes that place once the reader has found the tabs.
+    wanted: isInSight || (isDocked && stop.request && chosen.hasOpenedTool) ? undefined : place,
     showsResult: isDocked && chosen.picture === 'result',
     turn: isTyping && hasKeys && shown !== 'picture' ? task : undefined,
     mark: chosen.mark ?? marking?.mark ?? stop.mark,

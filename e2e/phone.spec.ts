@@ -1,0 +1,174 @@
+/**
+ * On a phone the picture and the tools take turns below the task. The sweep keeps a picture of each moment, and
+ * `LESSONS=basics npx playwright test phone` sweeps all lessons with tasks whose path matches.
+ */
+import { basename } from 'node:path';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
+import { button, prompt } from './keys.ts';
+import { builtIn } from './lesson-text.ts';
+import { ONWARD, openTask, picture, untilTaskIsDone } from './steps.ts';
+import { like, pattern, say } from './words.ts';
+
+const SCREEN = { width: 390, height: 844 };
+const ABOVE_KEYBOARD = { width: 390, height: 500 };
+
+test.use({ viewport: SCREEN, hasTouch: true, isMobile: true, reducedMotion: 'reduce' });
+
+const PICTURE = say('learn.panels.picture');
+const TERMINAL = say('learn.panels.terminal');
+const RUN = pattern`^${say('tasks.run')}: `;
+
+const tab = (page: Page, name: string): Locator => page.getByRole('tab', { name, exact: true });
+const task = (page: Page): Locator => page.getByRole('main').getByRole('heading', { level: 2 });
+const printed = (page: Page, text: string | RegExp): Locator => page.locator('.xterm-rows > div', { hasText: text });
+const line = (page: Page, text: string): Locator => page.locator('.cm-line', { hasText: text });
+const apply = (page: Page): Locator => button(page, say('tasks.file.apply'));
+
+/** A finger reaches all of it: it is on the screen, and nothing cuts it off or lies over it. */
+async function expectUncovered(target: Locator, leastHeight = 0): Promise<void> {
+  const look = (element: Element, least: number): string[] => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const root = element.getRootNode() as Document | ShadowRoot;
+    const covered = [top + 3, top + height / 2, top + height - 3].filter(
+      (y) => y > (visualViewport?.height ?? 0) || !element.contains(root.elementFromPoint(left + width / 2, y)),
+    );
+    return [...covered.map((y) => `covered at ${y}`), ...(height < least ? [`only ${height} px high`] : [])];
+  };
+  await expect.poll(() => target.evaluate(look, leastHeight), { message: `${target}` }).toEqual([]);
+}
+
+async function expectPicture(page: Page): Promise<void> {
+  await expect(tab(page, PICTURE)).toHaveAttribute('aria-selected', 'true');
+  await expectUncovered(picture(page), 300);
+}
+
+async function compose(page: Page, command: string): Promise<void> {
+  const words = page.getByRole('group', { name: say('terminal.words.label') });
+  for (const name of [...command.split(' '), say('terminal.words.enter')])
+    await words.getByRole('button', { name, exact: true }).tap();
+}
+
+test('the first lesson needs no typing, and shows the effect of each command', async ({ page }) => {
+  await page.goto('learn/first-pod.html#1');
+  await expect(page.getByRole('banner')).toContainText(like('learn.place.basics', { place: 1 }));
+  await button(page, RUN).tap();
+  await expectUncovered(button(page, 'pod/shop created'), 44);
+  await expectPicture(page);
+  await expect(page.locator('[data-id="Pod/default/shop"]')).toBeInViewport({ ratio: 1 });
+  await button(page, ONWARD).tap();
+
+  await expect(openTask(page, 1)).toBeVisible();
+  await expectPicture(page);
+  await button(page, RUN).tap();
+  await expect(openTask(page, 2)).toBeVisible();
+  await expect(printed(page, 'Running')).toBeVisible();
+  await compose(page, 'kubectl logs shop');
+  await expect(openTask(page, 3)).toBeVisible();
+  await expect(printed(page, 'kubectl logs shop')).toBeVisible();
+  await expectUncovered(task(page));
+  await expect(prompt(page)).not.toBeFocused();
+});
+
+test('a file is corrected by tapping, and the picture shows what Apply did', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/services.html#3');
+  await button(page, say('tasks.file.open', { name: 'service.yaml' })).tap();
+  await apply(page).tap();
+  await expectPicture(page);
+  await button(page, say('tasks.sendRequest')).tap();
+  await expectUncovered(button(page, /^curl: /));
+  await expect(openTask(page, 2)).toBeVisible();
+  await expectPicture(page);
+  await tab(page, 'service.yaml').tap();
+  await button(page, '8080').tap();
+  await expect(line(page, 'targetPort')).toHaveText(/^ {6}targetPort: 8080$/);
+  await apply(page).tap();
+  await expectPicture(page);
+  await button(page, say('tasks.sendRequest')).tap();
+  await expectUncovered(button(page, ONWARD), 44);
+});
+
+test('an example is inserted and adapted, and a file that is refused stays in sight', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('learn/network-policy.html#2');
+  await tab(page, 'policy.yaml').tap();
+  await button(page, say('tasks.insert')).tap();
+  await button(page, 'shop').tap();
+  await expect(line(page, 'app: shop')).toBeVisible();
+  for (const key of ['outdent', 'outdent'] as const) await button(page, say(`editor.touch.${key}`)).tap();
+  await apply(page).tap();
+  await expect(page.locator('main [data-tone="bad"]')).toBeVisible();
+  await expectUncovered(apply(page), 44);
+  for (const key of ['indent', 'indent'] as const) await button(page, say(`editor.touch.${key}`)).tap();
+  await apply(page).tap();
+  await expectPicture(page);
+});
+
+const KEYBOARDS = {
+  'shrinks the window, as on Android': (page: Page) => page.setViewportSize(ABOVE_KEYBOARD),
+  'lies over the window, as on iOS': (page: Page) =>
+    page.evaluate((height) => {
+      Object.defineProperty(visualViewport, 'height', { value: height });
+      visualViewport?.dispatchEvent(new Event('resize'));
+    }, ABOVE_KEYBOARD.height),
+};
+
+for (const [name, openKeyboard] of Object.entries(KEYBOARDS))
+  test(`the task and the tool stay above a keyboard that ${name}`, { tag: '@long' }, async ({ page }) => {
+    await page.goto('learn/deployments.html#1');
+    await tab(page, 'shop.yaml').tap();
+    await line(page, 'replicas').tap();
+    await openKeyboard(page);
+    for (const part of [task(page), line(page, 'replicas'), apply(page), tab(page, PICTURE)])
+      await expectUncovered(part);
+    await tab(page, TERMINAL).tap();
+    await prompt(page).tap();
+    await expectUncovered(button(page, say('terminal.words.enter')), 44);
+    await page.keyboard.type('kubectl apply -f shop.yaml\n');
+    await expect(tab(page, PICTURE)).toHaveAttribute('aria-selected', 'true');
+    await expect(prompt(page).and(page.locator(':focus'))).toHaveCount(0);
+  });
+
+const SWEPT = new RegExp(process.env.LESSONS ?? '/(first-pod|first-manifest|services|network-policy|scheduler)\\.yaml');
+const MORE_HELP = pattern`^(${say('tasks.hint')}|${say('tasks.anotherHint')}|${say('tasks.solution')})$`;
+
+for (const path of lessonPaths().filter((one) => SWEPT.test(one) && lessonAt(one).stops.some(({ tasks }) => tasks))) {
+  const id = basename(path, '.yaml');
+  test(`nothing covers the task or the picture in ${id}`, { tag: '@long' }, async ({ page }, info) => {
+    test.slow();
+    const keep = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
+    for (const [i, { name, tasks, question }] of builtIn(id).stops.entries()) {
+      if (tasks === undefined) continue;
+      await page.goto(`learn/${id}.html?seed=1#${i + 1}`);
+      await expect(page.getByRole('heading', { name, level: 1 })).toBeVisible();
+      if (question) {
+        await expectUncovered(button(page, say('lesson.dontKnow')));
+        await expectUncovered(picture(page), 300);
+        await button(page, say('lesson.dontKnow')).tap();
+      }
+      for (const k of tasks.keys()) {
+        if (k > 0 && (await button(page, ONWARD).and(page.locator(':enabled')).count()) > 0) break;
+        await expectUncovered(task(page));
+        for (const tool of (await page.getByRole('tab').all()).slice(1)) {
+          await tool.tap();
+          await expectUncovered(page.getByRole('tabpanel'), 350);
+          await expectUncovered(task(page));
+          await page.setViewportSize(ABOVE_KEYBOARD);
+          await expectUncovered(page.getByRole('tabpanel'), 230);
+          await expectUncovered(task(page));
+          await page.setViewportSize(SCREEN);
+        }
+        await tab(page, PICTURE).tap();
+        await expectPicture(page);
+        await keep(`${i + 1}-${k + 1}`);
+        const forMe = button(page, say('lesson.yourTurn.forMe'));
+        while (!(await forMe.isVisible())) await button(page, MORE_HELP).tap();
+        await forMe.tap();
+        await untilTaskIsDone(page, k);
+      }
+      await expectUncovered(button(page, ONWARD), 44);
+      await keep(`${i + 1}-done`);
+    }
+  });
+}
