@@ -78,7 +78,7 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
         isDocked &&
         (marks ? (
           <div className={`${tools.tools} ${tools.docked}`} data-tab={tab}>
-            <Tabs
+            <Tabs<(typeof RESULT_TABS)[number]>
               label={STEP.panels.label}
               tabs={RESULT_TABS.map((id) => ({ id, label: STEP.panels[id] }))}
               selected={tab}

@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { lookAt, runInTerminal } from '../../../features/terminal/run.ts';
-import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { Prose } from '../../../kit/Prose.tsx';
@@ -82,7 +81,7 @@ export function TaskCard({
   /** A solution that ends with a command that only reads has its effect in the terminal. */
   const showEffect = async (): Promise<void> => {
     const last = task?.solution.at(-1);
-    const { changeAt } = await lookAt(session, terminalsStore(session).getState().current);
+    const { changeAt } = await lookAt(session, '1');
     tools.setTab(typeof last === 'string' && last !== request && changeAt === undefined ? 'terminal' : 'picture');
   };
   const showResult = (): Promise<boolean> => {
