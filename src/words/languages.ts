@@ -1,5 +1,5 @@
 /** The languages of the page, each by its own name. */
-export const LANGUAGES = { en: 'English', de: 'Deutsch', es: 'Español' } as const;
+export const LANGUAGES = { en: 'English', de: 'Deutsch', es: 'Español', zh: '简体中文' } as const;
 
 export type LanguageCode = keyof typeof LANGUAGES;
 
