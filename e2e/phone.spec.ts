@@ -98,7 +98,7 @@ test('an example is inserted and adapted, and a file that is refused stays in si
   await expect(line(page, 'app: shop')).toBeVisible();
   for (const key of ['outdent', 'outdent'] as const) await button(page, say(`editor.touch.${key}`)).tap();
   await apply(page).tap();
-  await expect(page.locator('main [data-tone="bad"]')).toBeVisible();
+  await expectUncovered(page.locator('.remark button'), 44);
   await expectUncovered(apply(page), 44);
   for (const key of ['indent', 'indent'] as const) await button(page, say(`editor.touch.${key}`)).tap();
   await apply(page).tap();

@@ -150,6 +150,7 @@ export const theme = EditorView.theme({
     overflowWrap: 'anywhere',
   },
   '.remark button': {
+    minHeight: 'var(--small-target)',
     padding: '0.2em 0.75em',
     border: 'none',
     borderRadius: '0.375rem',

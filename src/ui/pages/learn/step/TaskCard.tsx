@@ -82,7 +82,8 @@ export function TaskCard({
   const showEffect = async (): Promise<void> => {
     const last = task?.solution.at(-1);
     const { changeAt } = await lookAt(session, '1');
-    tools.setTab(typeof last === 'string' && last !== request && changeAt === undefined ? 'terminal' : 'picture');
+    const isRead = typeof last === 'string' && !(request && last.endsWith(request)) && changeAt === undefined;
+    tools.setTab(isRead ? 'terminal' : 'picture');
   };
   const showResult = (): Promise<boolean> => {
     if (tools.isDocked) void showEffect();

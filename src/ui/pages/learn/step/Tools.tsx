@@ -71,7 +71,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const files = isSplit ? [] : editedIn(stop);
   const lines = useLastLines(element);
   useInSightWhileGrowing(element);
-  const hasBegun = useHasTyped();
+  const hasBegun = useHasTyped() || tools.task > 0;
   const file = fileOf(tab);
   const isMet = useLesson(({ phase }) => phase === 'reached');
   const old = useLesson(({ visits, index }) => visits[index]?.printed);
