@@ -32,16 +32,16 @@ export function openingsOf(lessons: readonly (readonly [id: string, lesson: Less
       booted.set(JSON.stringify(options), fresh);
       const { cluster, state } = watchCluster(fresh.fork());
       const stopData = stopDataOf({ lesson, visits: [] }, 0);
-      const { at } = enter(stepHostOf(cluster), stopData);
+      const entry = enter(stepHostOf(cluster), stopData);
       cluster.publish();
       const { stop } = stopData;
-      const narrow = narrowingAt(lesson, 0);
+      const narrow = narrowingAt(lesson, 0, entry);
       const focus: Focus = {
         guided: guidanceOf(stop),
         only: shownAt(lesson, 0),
         points: stop.look,
         choices: stop.choices,
-        commandsFrom: hidesEarlierCommands(stop) ? at : undefined,
+        commandsFrom: hidesEarlierCommands(stop) ? entry.at : undefined,
         hasControls: false,
         isLive: true,
         isNarrowed: narrow !== undefined,

@@ -1,5 +1,5 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
-import type { StopData } from '../lessons/format/calls.ts';
+import type { Entry, StopData } from '../lessons/format/calls.ts';
 import { controlsOf, type Lesson, shownAt, viewAt } from '../lessons/format/lesson.ts';
 import { narrowingAt } from '../lessons/format/stop-picture.ts';
 import type { Flaw } from '../lessons/prove/flaw.ts';
@@ -10,7 +10,7 @@ import { isLessonMap, isMap, isViewAddress } from '../model/view-addresses.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
 
-const ROOMS = { 'a desk': { width: 760, height: 660 }, 'a phone': { width: 388, height: 460 } };
+export const ROOMS = { 'a desk': { width: 760, height: 660 }, 'a phone': { width: 388, height: 460 } };
 
 /** A control may be meant for a reader who has done nothing for this long. */
 const DAWDLES_MS = 15 * 60_000;
@@ -35,7 +35,7 @@ export class PictureCheck implements Observer {
     this.#views = views;
   }
 
-  onStop(index: number, { stop, names }: StopData): StopObserver {
+  onStop(index: number, { stop, names }: StopData, entry: Entry): StopObserver {
     const lesson = this.#lesson;
     const report = (found: readonly Flaw[]): void => {
       for (const [path, what] of found) this.flaws.push([`stops[${index}].${path}`, what]);
@@ -56,7 +56,7 @@ export class PictureCheck implements Observer {
     const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
     const look = ({ cluster, state }: WatchedCluster = this.#watched): void => {
       cluster.publish();
-      const shown = { cluster, state: narrowingAt(lesson, index)?.(state) ?? state };
+      const shown = { cluster, state: narrowingAt(lesson, index, entry)?.(state) ?? state };
       for (const { size, moments } of rooms) moments.push(answered(view, shown, focus, size).boxes);
     };
     const flawsSoFar = (): Flaw[] =>

@@ -51,13 +51,14 @@ export async function movesOf(lesson: Lesson, seed = 1): Promise<StopMoves[]> {
   let names = variablesOf(lesson, seed);
   for (const [i, stop] of lesson.stops.slice(0, lesson.stops.findLastIndex(({ touch }) => touch) + 1).entries()) {
     const files = filesAt(lesson, i);
-    names = enter(host, { stop, files, names }).names;
+    const entry = enter(host, { stop, files, names });
+    names = entry.names;
     const tasks = filled(stop.tasks ?? [], names);
     if (stop.touch && stop.tasks) {
       const address = filled(viewAt(lesson, i) ?? '', names);
       const view = await loadView(address);
       const guided = { touch: controlsOf(stop), hasNote: false, isSilent: false, isBesideTask: isLessonMap(address) };
-      const narrow = narrowingAt(lesson, i);
+      const narrow = narrowingAt(lesson, i, entry);
       const draw: Draw = ({ cluster, state }, choices) => {
         cluster.publish();
         const focus = { guided, choices: { ...stop.choices, ...choices }, only: shownAt(lesson, i), isLive: true };

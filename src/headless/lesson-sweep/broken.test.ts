@@ -11,6 +11,8 @@ const TARGETS = {
   touch: ['basics/services', ({ touch }) => touch],
   mark: ['chapters/kubectl', ({ question }) => question?.evidence?.mark],
   button: ['paths/control-plane-down', ({ buttonAt }) => buttonAt],
+  policy: ['basics/network-policy', ({ tasks }) => tasks],
+  release: ['basics/rolling-updates', ({ tasks }) => tasks],
   goal: ['challenges/wrong-port', ({ goal }) => goal],
 } satisfies Record<string, [string, (stop: Stop) => unknown]>;
 
@@ -30,6 +32,9 @@ it.each<[keyof typeof TARGETS, string, RegExp, Change]>([
   ['mark', 'question.evidence.mark', /"vanished" is not printed/, withEvidence({ mark: 'vanished' })],
   ['mark', 'question.evidence.look', /^ghost is not in the picture/, withEvidence({ look: ['ghost'] })],
   ['button', 'buttonAt', /^ghost is not in the picture/, () => ({ buttonAt: 'ghost' })],
+  ['policy', 'objects', /does not use: .*ConfigMap\/default\/shop-config/, () => ({ objects: undefined })],
+  ['policy', 'view', /lacks what the solution changes: NetworkPolicy/, () => ({ show: ['workers', 'users'] })],
+  ['release', 'view', /looks the same after the solution/, () => ({ show: ['workers', 'users', 'objects'] })],
   ['goal', 'view', /A map says what is wrong/, () => ({ view: 'machines' })],
   ['goal', 'view', /does not show the symptom/, () => ({ view: 'idea/jobs' })],
   ['goal', 'goal.cause.look', /points at nothing/, withCause([])],

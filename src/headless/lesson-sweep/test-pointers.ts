@@ -1,10 +1,9 @@
 /** Checks that what a lesson points at is in its picture, in the room that the pages of Learn give it. */
-import type { StopData } from '../../lessons/format/calls.ts';
-import { type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../lessons/format/lesson.ts';
-import { isHandsOn } from '../../lessons/format/tasks.ts';
+import type { Entry, StopData } from '../../lessons/format/calls.ts';
+import { type Lesson, shownAt, startOf, viewAt } from '../../lessons/format/lesson.ts';
+import { narrowingAt } from '../../lessons/format/stop-picture.ts';
 import type { Flaw } from '../../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
-import { withOnly } from '../../model/objects/only-objects.ts';
 import { isPartNamed } from '../../model/shown-parts.ts';
 import { filled } from '../../model/steps/steps.ts';
 import type { Box } from '../../scene/kit/scene.ts';
@@ -28,16 +27,16 @@ export class EvidenceCheck implements Observer {
     this.#views = views;
   }
 
-  onStop(index: number, { stop, names }: StopData): StopObserver {
+  onStop(index: number, { stop, names }: StopData, entry: Entry): StopObserver {
     const lesson = this.#lesson;
     const { tasks, question, control, buttonAt, look: points } = filled(stop, names);
     const { look = [], mark, view: viewOfEvidence } = question?.evidence ?? {};
     const lookFor = (field: string, parts: readonly string[], view = filled(viewAt(lesson, index), names)): void => {
       const { cluster, state } = this.#watched;
-      const isNarrowed = isHandsOn(lesson);
-      const focus = { only: shownAt(lesson, index), points, isNarrowed };
+      const narrow = narrowingAt(lesson, index, entry);
+      const focus = { only: shownAt(lesson, index), points, isNarrowed: narrow !== undefined };
       cluster.publish();
-      const shown = { cluster, state: isNarrowed ? withOnly(state, objectsAt(lesson, index)) : state };
+      const shown = { cluster, state: narrow?.(state) ?? state };
       const { boxes } = sceneAmong(this.#views, shown, { view, size: CHAPTER_SIZE, focus });
       this.flaws.push(...absent(`stops[${index}].${field}`, parts, boxes));
     };

@@ -9,6 +9,7 @@ import { clusterFor, flawsInPlay } from '../../lessons/prove/proof.ts';
 import { PictureCheck } from '../lesson-pictures.ts';
 import { loadAllViews, watchCluster } from '../scene.ts';
 import { CauseCheck, EvidenceCheck } from './test-pointers.ts';
+import { SubjectCheck } from './test-subjects.ts';
 
 type Share = 'course' | 'practice' | 'outages' | 'others';
 
@@ -21,6 +22,7 @@ const SHARES: Readonly<Record<string, Share>> = {
 };
 
 const FOLDERS_WITH_EVIDENCE = ['basics', 'advanced', 'chapters', 'paths'];
+const FOLDERS_IN_LEARN = [...FOLDERS_WITH_EVIDENCE, 'challenges'];
 
 const views = await loadAllViews();
 
@@ -34,6 +36,7 @@ export function flawsInSweep(path: string, lesson: Lesson): Flaw[] {
   const watched = watchCluster(clusterFor(lesson));
   const checks = [
     new PictureCheck(lesson, watched, views),
+    ...(FOLDERS_IN_LEARN.includes(folderOf(path)) ? [new SubjectCheck(lesson, watched, views)] : []),
     ...(FOLDERS_WITH_EVIDENCE.includes(folderOf(path)) ? [new EvidenceCheck(lesson, watched, views)] : []),
     ...(folderOf(path) === 'challenges' ? [new CauseCheck(watched, views)] : []),
   ];

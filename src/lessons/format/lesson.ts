@@ -132,7 +132,7 @@ export interface Stop extends Aids {
   readonly files?: readonly string[];
   /** The command line that the button "Send a request" runs. */
   readonly request?: string;
-  /** Beside tasks, the picture shows only these objects from here on: `Kind`, `Kind/name` or `all`. */
+  /** Beside tasks, the picture shows only these objects from here on: `Kind`, `Kind/name`, `used` or `all`. */
   readonly objects?: readonly string[];
 }
 

@@ -145,6 +145,8 @@ function stopOf(stop: Stop, marking: Marking): Stop {
   const explains = marking === 'all' || !(question || writtenAnswer || isWorkedOn(stop));
   return {
     ...pick(stop, [...OF_STOP, ...OF_WORK]),
+    // What a stop uses follows from its conditions and solutions, which a student does not get.
+    ...(stop.objects?.includes('used') && { objects: ['all'] }),
     ...(explains && pick(stop, ['say', 'look'])),
     ...(question && { question: marking === 'all' ? question : questionOf(question) }),
     // A package hands nothing in that a teacher could read.

@@ -6,7 +6,7 @@ import { withoutCost } from '../../model/work.ts';
 import { freshCluster } from '../../runs/steps/fresh-cluster.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
-import type { StopData, StopRun } from '../format/calls.ts';
+import type { Entry, StopData, StopRun } from '../format/calls.ts';
 import { type Control, type Lesson, type Stop, startOf } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
@@ -27,7 +27,7 @@ export interface Observer {
   /** After each message, and whenever time stands still. */
   onTime?(): void;
   /** A stop has been entered. */
-  onStop?(index: number, stopData: StopData): StopObserver;
+  onStop?(index: number, stopData: StopData, entry: Entry): StopObserver;
 }
 
 export interface StopObserver {
@@ -63,9 +63,10 @@ export function flawsInPlay(lesson: Lesson, cluster: SimulatedCluster, observers
     const files = filesAt(lesson, i);
     const here = ([path, what]: Flaw): Flaw => [`stops[${i}].${path}`, what];
     try {
-      names = enter(host, { stop, files, names }).names;
+      const entry = enter(host, { stop, files, names });
+      names = entry.names;
       const stopData = { stop, files, names };
-      const observer = allAt(observers, i, stopData);
+      const observer = allAt(observers, i, stopData, entry);
       const ofSentences = checkSentences(cluster, stopData);
       flaws.push(...ofStop(host, stopData, observer).map(here));
       flaws.push(...ofSentences().map(here));
@@ -95,8 +96,8 @@ function observedHostOf(cluster: SimulatedCluster, observers: readonly Observer[
 }
 
 /** Tells the observers that a stop has been entered, and returns one that speaks for them all. */
-function allAt(observers: readonly Observer[], index: number, stopData: StopData): Required<StopObserver> {
-  const all = withoutCost(() => observers.flatMap((one) => one.onStop?.(index, stopData) ?? []));
+function allAt(observers: readonly Observer[], index: number, stopData: StopData, entry: Entry): Required<StopObserver> {
+  const all = withoutCost(() => observers.flatMap((one) => one.onStop?.(index, stopData, entry) ?? []));
   return {
     onNextTask: () => tellEach(all, (one) => one.onNextTask?.()),
     onRun: (stopRun, value) => tellEach(all, (one) => one.onRun?.(stopRun, value)),

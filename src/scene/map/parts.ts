@@ -33,6 +33,12 @@ export type Part =
   | 'rule-dots'
   /** Addresses, and one node's rule spelled out. */
   | 'rules'
+  /** Each pod's address, without any rule. */
+  | 'addresses'
+  /** Each pod's image tag, also while no rollout is under way. */
+  | 'versions'
+  /** Without `causes`: cordons, taints, restarts, failing calls, the walls of policies, and the status of each chip. */
+  | 'status'
   /** The name and the status of each row. */
   | 'workloads'
   /** Autoscalers, policies and the like. With `all-objects` none of them is folded away. */
@@ -64,6 +70,9 @@ const OF_LAYERS: Readonly<Record<MapLayer, readonly Part[]>> = {
   capacity: ['capacity'],
   storage: ['storage'],
 };
+
+/** Whether objects say how they are doing. */
+export const showsStatus = (parts: Parts): boolean => parts.has('causes') || parts.has('status');
 
 /** The parts of some layers. `only` is a lesson's `show`, which narrows the components and the users down. */
 export function partsOfLayers(layers: readonly MapLayer[], only?: readonly string[]): Set<Part> {

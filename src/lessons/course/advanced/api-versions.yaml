@@ -66,6 +66,7 @@ stops:
   - name: A file from the attic
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: shop.yaml
     mark: apiVersion
     prepare:

@@ -150,6 +150,7 @@ stops:
   - name: A missing permission
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1
@@ -263,6 +264,8 @@ stops:
     say: An operator keeps trying, with longer and longer pauses, so you need not restart it.
 
   - name: While it is away
+    view: idea/replicas/Shop/default/berlin
+    shop: true
     prepare:
       - kubectl scale deployment shop-operator --replicas=0
     speed: 2
@@ -301,8 +304,6 @@ stops:
     say: A controller compares states, so it catches up no matter how much it has missed.
 
   - name: A second opinion
-    view: idea/replicas/Shop/default/berlin
-    shop: true
     edit: cost-saver.yaml
     mark: 'replicas:'
     assumes: { intro: [shop, 2] }

@@ -50,7 +50,8 @@ files:
 stops:
   - name: One pod goes first
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, versions]
+    objects: [used]
     edit: canary.yaml
     mark: 'labels:'
     prepare:

@@ -137,6 +137,7 @@ stops:
   - name: One file for each town
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create secret generic payment --from-literal=key=teapot123
@@ -295,6 +296,7 @@ stops:
 
   - name: The next town
     view: idea/cluster
+    objects: [used, Deployment/shop-operator]
     edit: shop.yaml
     speed: 2
     assumes: { intro: [berlin, shop, lisbon, 3, requests], say: [shop] }

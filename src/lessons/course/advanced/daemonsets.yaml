@@ -36,6 +36,7 @@ stops:
   - name: Half of the logs are missing
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: agent.yaml
     mark: 'kind:'
     speed: 2
@@ -118,6 +119,7 @@ stops:
 
   - name: A closed node
     view: idea/cluster
+    show: [workers, users, objects, status]
     speed: 2
     assumes: { intro: [shop, kind-worker, nodes, placement], say: [nodes, placement, requests] }
     intro: Before repairs, you close a node to new pods with `kubectl cordon`. The shop's pods can no longer start there.

@@ -32,7 +32,8 @@ files:
 stops:
   - name: A node needs repairs
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, status]
+    objects: [used]
     speed: 2
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'

@@ -76,6 +76,7 @@ stops:
   - name: Every release loses orders
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create secret generic payment --from-literal=key=teapot123

@@ -59,7 +59,8 @@ files:
 stops:
   - name: A shop in a box
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, versions]
+    objects: [used]
     speed: 2
     prepare:
       - mkdir -p chart/templates && mv Chart.yaml values.yaml chart && mv shop.yaml chart/templates

@@ -56,6 +56,7 @@ stops:
   - name: The wrong copy
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     wrongPage: Do not order
     edit: kustomization.yaml
     prepare:
@@ -156,6 +157,7 @@ stops:
     say: The ConfigMap's name ends in a hash of its content, so every new value starts a rollout.
 
   - name: A release with a slip
+    show: [workers, users, objects, versions]
     edit: kustomization.yaml
     mark: web
     prepareReason: A colleague works on the same file.

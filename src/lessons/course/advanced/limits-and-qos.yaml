@@ -64,6 +64,7 @@ stops:
   - name: The shop is slow
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     mark: cpu
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'

@@ -43,7 +43,8 @@ files:
 stops:
   - name: Too large for any node
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, capacity]
+    objects: [used]
     edit: report.yaml
     mark: cpu
     speed: 5

@@ -49,6 +49,7 @@ stops:
   - name: A slow disk
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: shop.yaml
     speed: 2
     prepare:

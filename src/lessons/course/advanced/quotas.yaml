@@ -39,7 +39,8 @@ files:
 stops:
   - name: No room for the shop
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, capacity]
+    objects: [used]
     edit: quota.yaml
     mark: requests.cpu
     speed: 2

@@ -37,6 +37,7 @@ stops:
   - name: An intruder
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create secret generic payment --from-literal=key=teapot123
@@ -165,6 +166,7 @@ stops:
 
   - name: A rule for everyone
     view: idea/cluster
+    show: [workers, users, objects, status]
     mark: Warning
     prepare:
       - sleep 5

@@ -45,6 +45,7 @@ stops:
   - name: Locked out
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: service.yaml
     speed: 2
     mark: NodePort
@@ -189,6 +190,7 @@ stops:
 
   - name: No address at all
     view: idea/cluster
+    show: [workers, users, objects, addresses]
     mark: 'Address: 10.244'
     prepare:
       - users: stop
@@ -214,6 +216,7 @@ stops:
     say: DNS lists the addresses of the ready pods, and the caller chooses. Databases find their members this way.
 
   - name: Too many doors
+    show: [workers, users, objects]
     edit: stock.yaml
     speed: 5
     prepare:

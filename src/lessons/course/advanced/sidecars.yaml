@@ -46,6 +46,7 @@ stops:
   - name: An empty shop window
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: shop.yaml
     mark: initContainers
     speed: 2

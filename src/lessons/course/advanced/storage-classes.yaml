@@ -28,7 +28,8 @@ files:
 stops:
   - name: No disk, no shop
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, storage, status]
+    objects: [used, PersistentVolumeClaim]
     edit: class.yaml
     speed: 5
     prepare:

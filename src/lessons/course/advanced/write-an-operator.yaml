@@ -33,6 +33,7 @@ stops:
   - name: One function
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1
@@ -552,6 +553,7 @@ stops:
 
   - name: The next morning
     view: idea/cluster
+    objects: [used, Deployment/shop-operator]
     speed: 2
     prepare:
       - sleep 10

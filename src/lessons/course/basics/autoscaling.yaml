@@ -39,7 +39,8 @@ files:
 stops:
   - name: A rush
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, status]
+    objects: [used]
     edit: autoscaler.yaml
     mark: Replicas
     speed: 5
@@ -232,6 +233,7 @@ stops:
 
   - name: 'Puzzle: asleep on the job'
     view: idea/cluster
+    show: [workers, users, objects]
     shop: false
     edit: autoscaler.yaml
     speed: 10

@@ -53,6 +53,7 @@ stops:
   - name: Settings of their own
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: [config.yaml, shop.yaml]
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080

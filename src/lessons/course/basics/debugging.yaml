@@ -46,6 +46,7 @@ stops:
   - name: It does not start
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: shop.yaml
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
@@ -315,7 +316,7 @@ stops:
     say: Endpoints are the ready pods that a Service has found. If there are none, check the selector. If there are some and nobody answers, check the port and the NetworkPolicies.
 
   - name: 'Puzzle: the cook''s last stand'
-    objects: [Deployment/shop, Deployment/stock, Service, ConfigMap, Secret]
+    objects: [Deployment/shop, Service/shop]
     edit: service.yaml
     prepare:
       - write: *ready
@@ -406,7 +407,7 @@ stops:
     say: The shop stays open, and the cook has run out of tricks. When a fix does not last, look for the program that undoes it.
 
   - name: Tea and soup
-    objects: [all]
+    objects: [used, Deployment, Service, ConfigMap, Secret]
     edit: shop.yaml
     mark: GREETING
     prepare:

@@ -47,6 +47,7 @@ stops:
   - name: Closed all night
     view: idea/cluster
     show: [workers, users, workloads]
+    objects: [used]
     edit: shop.yaml
     mark: replicas
     prepare:

@@ -31,6 +31,7 @@ stops:
   - name: A pod in a file
     view: idea/cluster
     show: [workers, users]
+    objects: [used]
     edit: shop.yaml
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080

@@ -22,6 +22,7 @@ stops:
   - name: Open your shop
     view: idea/cluster
     show: [workers, users]
+    objects: [used]
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
       - kubectl set selector service shop run=shop

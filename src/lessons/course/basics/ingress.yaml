@@ -58,6 +58,7 @@ stops:
   - name: Nobody is at the door
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     speed: 5
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
@@ -113,6 +114,9 @@ stops:
     say: Your first customers from outside are in. Kubernetes has no built-in Ingress controller. A single one can serve all your apps.
 
   - name: Two apps at one address
+    view: idea/routes/Ingress/default/shop
+    shop: true
+    choices: { requests: typed }
     edit: ingress.yaml
     mark: 'path: /'
     prepare:
@@ -170,6 +174,7 @@ stops:
     say: Both rules match `/api`. The longest path wins, whatever their order in the file.
 
   - name: A page for beekeepers
+    choices: { requests: typed }
     request: curl -sS shop.test/apiary
     prepare:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
@@ -188,7 +193,7 @@ stops:
         - text: Nobody, so the answer is 404
           reply: The prefix `/` matches every path, so the shop gets whatever is left.
           happens: { reaches: 'http://kind-worker/apiary', host: shop.test, status: 404 }
-      evidence: { text: Only the rule for `/` matches., view: idea/routes/Ingress/default/shop }
+      evidence: { text: Only the rule for `/` matches. }
     tasks:
       - text: Press "Send a request" to ask for `/apiary`, and see who answers.
         until: { ran: curl apiary, strict: true, contains: version }
@@ -196,6 +201,7 @@ stops:
     say: '`/api` matches `/api` and `/api/items`, but not `/apiary`.'
 
   - name: Three more letters
+    choices: { requests: typed }
     prepare:
       - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 3
@@ -214,7 +220,7 @@ stops:
         - text: A refused connection
           reply: The proxy accepts the connection first, and only then reads which host is wanted.
           happens: { connects: 'kind-worker:80', count: 0 }
-      evidence: { text: 'No rule matches, so no app sees the request.', view: idea/routes/Ingress/default/shop }
+      evidence: { text: 'No rule matches, so no app sees the request.' }
     tasks:
       - text: Press "Send a request" to ask for `www.shop.test`.
         mark: '<h1>404'
@@ -226,8 +232,6 @@ stops:
     say: Each host needs a rule of its own. This lets many sites share one address.
 
   - name: 'Puzzle: three doors'
-    view: idea/routes/Ingress/default/shop
-    shop: true
     edit: ingress.yaml
     touch: [url]
     prepare:
@@ -316,7 +320,7 @@ stops:
 
   - name: A newer front door
     view: idea/cluster
-    objects: [Deployment/shop, Deployment/stock, Service/shop, Service/stock, HTTPRoute, ConfigMap/shop-config, Secret/payment, PersistentVolumeClaim]
+    objects: [used, Gateway]
     shop: false
     edit: route.yaml
     mark: Refs
@@ -363,7 +367,7 @@ stops:
     say: The same rules work at the new door. You will meet Ingress in many clusters, but prefer the Gateway API for a new project.
 
   - name: A share for the cook
-    objects: [Deployment/shop, Pod/soup, Service/shop, Service/soup, HTTPRoute, ConfigMap/shop-config, Secret/payment, PersistentVolumeClaim]
+    objects: [Deployment/shop, Pod/soup, Service/shop, Service/soup, HTTPRoute]
     edit: route.yaml
     mark: weight
     speed: 2

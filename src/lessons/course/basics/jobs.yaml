@@ -54,6 +54,7 @@ stops:
   - name: Work that has an end
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     edit: job.yaml
     mark: completions
     speed: 5

@@ -59,6 +59,7 @@ stops:
   - name: Where has the stock gone?
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create namespace depot

@@ -40,7 +40,8 @@ files:
 stops:
   - name: An uninvited guest
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, calls, status]
+    objects: [used]
     edit: policy.yaml
     speed: 2
     prepare:
@@ -211,8 +212,6 @@ stops:
     say: A policy trusts labels, so it matters who may change them. That is the subject of the next lesson.
 
   - name: 'Puzzle: the cook in disguise'
-    view: idea/cluster
-    shop: false
     edit: policy.yaml
     speed: 2
     prepare:

@@ -45,6 +45,7 @@ stops:
   - name: Help that hurts
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create secret generic payment --from-literal=key=teapot123
@@ -281,6 +282,7 @@ stops:
 
   - name: 'Puzzle: safety first'
     view: idea/cluster
+    show: [workers, users, objects, status]
     shop: false
     edit: shop.yaml
     speed: 5

@@ -30,6 +30,7 @@ stops:
   - name: Support is locked out
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [Deployment, Pod, Service, ServiceAccount, Role, RoleBinding]
     request: kubectl get pods --as=system:serviceaccount:default:support
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'

@@ -87,7 +87,8 @@ files:
 stops:
   - name: No room for the shop
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, capacity]
+    objects: [used]
     speed: 2
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'

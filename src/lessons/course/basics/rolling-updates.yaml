@@ -52,7 +52,8 @@ files:
 stops:
   - name: Closed for an update
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, versions]
+    objects: [used]
     prepare:
       - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create service nodeport shop --tcp=80:8080

@@ -50,6 +50,7 @@ stops:
   - name: A key that is not in Git
     view: idea/cluster
     show: [workers, users, objects]
+    objects: [used]
     speed: 5
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'

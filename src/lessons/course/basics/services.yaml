@@ -37,7 +37,8 @@ files:
 stops:
   - name: Every pod has an address
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, addresses]
+    objects: [used]
     prepare:
       - apply: |
           apiVersion: apps/v1
@@ -85,10 +86,10 @@ stops:
   - name: The pods are replaced
     view: idea/request
     shop: true
-    choices: { requests: own }
+    choices: { requests: typed }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
     assumes: { intro: [shop, requests], say: [requests] }
-    intro: Pods are replaced all the time, by every update and after every failure.
+    intro: Pods are replaced all the time, for example by every update of their Deployment.
     question:
       ask: A Deployment replaces its pods. What happens to a request to an old pod's IP address?
       answers:
@@ -194,10 +195,10 @@ stops:
       - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     assumes: { intro: [requests], say: [requests] }
-    intro: A Service uses the ready pods that have every label in its `selector`. That now includes a test pod, where everything is free.
+    intro: A Service uses the ready pods that have every label in its `selector`. That now includes a colleague's pod, `preview`, whose page offers everything for free.
     wrongPage: Everything is free
     tasks:
-      - text: Keep customers away from the test pod, without touching that pod. Drag a label onto the Service, or edit its file.
+      - text: Keep customers away from `preview`, without touching that pod. Drag a label onto the Service, or edit its file.
         until:
           - { endpoints: shop, count: 2.. }
           - { objects: EndpointSlice, where: { endpoints.*.targetRef.name: preview }, count: 0 }
@@ -226,7 +227,7 @@ stops:
                     - port: 80
                       targetPort: 8080
           - kubectl apply -f service.yaml
-    say: The test pod still runs, but gets no more customers. Labels are the only link between a Service and its pods.
+    say: The pod `preview` still runs, but gets no more customers. Labels are the only link between a Service and its pods.
 
   - name: A typo in the selector
     edit: service.yaml
@@ -270,7 +271,8 @@ stops:
 
   - name: 'Puzzle: the lost teapots'
     view: idea/cluster
-    objects: [all]
+    show: [workers, users, objects]
+    objects: [used]
     edit: stock.yaml
     prepare:
       - kubectl delete pod preview --ignore-not-found

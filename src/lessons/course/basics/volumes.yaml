@@ -59,7 +59,8 @@ files:
 stops:
   - name: The lost order
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, status]
+    objects: [used]
     speed: 5
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
@@ -168,6 +169,7 @@ stops:
 
   - name: Time for an update
     view: idea/cluster
+    show: [workers, users, objects]
     shop: false
     touch: ['Pod/default/shop*']
     speed: 5
@@ -289,6 +291,7 @@ stops:
 
   - name: A disk for each pod
     view: idea/cluster
+    show: [workers, users, objects, storage]
     shop: false
     touch: ['Pod/default/baskets-1*', 'scale-up/StatefulSet/*', 'scale-down/StatefulSet/*']
     speed: 5
@@ -374,6 +377,7 @@ stops:
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
 
   - name: 'Puzzle: the hidden orders'
+    show: [workers, users, objects]
     edit: shop.yaml
     speed: 5
     prepare:

@@ -26,7 +26,7 @@ stops:
       - wait: { objects: PodDisruptionBudget/$app, namespace: $ns, where: { status.currentHealthy: 1 } }
       - sleep 3
     view: idea/cluster
-    show: [workers]
+    show: [workers, workloads]
     intro: You have to empty `$node` for a kernel update, but `kubectl drain $node --ignore-daemonsets` keeps retrying. The owners of `$app` in `$ns` insist that one of its pods is always available.
     goal:
       text: $node is drained, and $app is still protected

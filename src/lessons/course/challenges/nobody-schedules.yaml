@@ -16,7 +16,8 @@ stops:
       - "sleep 5"
       - "kubectl create deployment $app --image=nginx:1.27 --replicas=2"
       - "sleep 3"
-    view: idea/replicas/Deployment/default/$app
+    view: idea/cluster
+    show: [workers, workloads]
     assumes: { say: [placement] }
     intro: "A colleague has tidied up the control-plane node. Since then, the pods of `$app` stay Pending."
     goal:

@@ -18,7 +18,7 @@ stops:
       - kubectl rollout pause deployment $app
       - kubectl set image deployment/$app nginx=nginx:$new
     view: idea/cluster
-    show: [workers]
+    show: [workers, versions]
     intro: The pipeline set the image of `$app` to `nginx:$new` and reported success. Every pod still runs `nginx:$old`.
     goal:
       text: Three ready pods with nginx:$new, and no old one

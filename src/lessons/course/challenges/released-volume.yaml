@@ -64,7 +64,8 @@ stops:
       - apply: app.yaml
       - wait: { pods: app=$app, namespace: $ns, are: unplaced }
       - sleep 3
-    view: idea/replicas/Deployment/$ns/$app
+    view: idea/cluster
+    show: [workers, workloads]
     intro: Somebody deleted the claim of `$app` in `$ns`, and quickly applied `claim.yaml` again. The pod has been pending ever since. It needs its old file `/data/orders.txt`.
     goal:
       text: The pod is ready, with its old data

@@ -34,7 +34,8 @@ stops:
       - apply: app.yaml
       - wait: [{ pods: app=other, are: ready, count: 2 }, { pods: app=$app, are: unplaced, count: 2 }]
       - sleep 3
-    view: idea/replicas/Deployment/default/$app
+    view: idea/cluster
+    show: [workers, workloads]
     assumes: { say: [nodes] }
     intro: One worker is reserved for `$app`, which must run nowhere else. Its pods are pending. Other apps have to stay off that node.
     goal:

@@ -46,7 +46,7 @@ stops:
       - users: { to: Service/default/$app, perSecond: 5 }
       - wait: { requests: answered, count: 25.. }
     view: idea/cluster
-    show: [workers, users, services]
+    show: [workers, users, services, versions]
     intro: A blue-green release should have moved all visitors of `$app` to version 2.0. Version 1.0 has to keep running, so that you can switch back at once.
     wrongPage: 'Version: 1.0.0'
     goal:

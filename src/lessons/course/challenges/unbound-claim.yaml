@@ -44,7 +44,8 @@ stops:
       - apply: app.yaml
       - wait: { pods: app=$app, are: unplaced }
       - sleep 3
-    view: idea/replicas/Deployment/default/$app
+    view: idea/cluster
+    show: [workers, workloads]
     intro: The app `$app` was copied from a cluster in a cloud, and its pod is pending. Its claim comes from `claim.yaml`. Its data has to outlive the pod.
     goal:
       text: The pod is ready, with a persistent volume

@@ -63,7 +63,7 @@ stops:
   - name: A name that comes later
     view: map
     choices: { layers: 'traffic' }
-    objects: [all]
+    objects: [used]
     prepare:
       - users: stop
       - kubectl delete namespace depot

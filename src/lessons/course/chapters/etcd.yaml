@@ -63,6 +63,7 @@ stops:
 
   - name: Without a majority
     view: map
+    objects: [used]
     choices: { layers: 'traffic,components' }
     touch: ['switch/etcd@*']
     prepare:

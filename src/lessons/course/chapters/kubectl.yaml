@@ -123,7 +123,7 @@ stops:
       - wait: { pods: slow, are: ready }
       - sleep 2
     assumes: { intro: [trial, slow, requests], say: [requests] }
-    intro: We have removed the test pod. Another pod, named slow, runs a program that does not react when it is asked to stop.
+    intro: We have removed the pod named trial. Another pod, named slow, runs a program that does not react when it is asked to stop.
     question:
       ask: You delete a pod whose program ignores the request to stop. When is it gone?
       answers:

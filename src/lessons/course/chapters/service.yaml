@@ -69,7 +69,7 @@ stops:
     assumes: { intro: [shop, stray, requests] }
     intro: 'Labels are name tags on pods. This Service looks for `app=shop`: that is its selector. A colleague’s test pod, named stray, has another label.'
     tasks:
-      - text: Give the test pod the shop’s label, and watch the browser.
+      - text: Give `stray` the shop’s label, and watch the browser.
         example: kubectl label pod stray app=shop --overwrite
         told: all
         until: { endpoints: shop, count: 4 }

@@ -93,7 +93,7 @@ const STOP = fields(
       },
     ),
     show: list(
-      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies.',
+      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies. It also knows calls, capacity, storage, the pods’ addresses and versions, and the status of nodes and other objects, which may give a puzzle away.',
       PART,
     ),
     look: list('The parts that are highlighted.', PART),
@@ -102,7 +102,7 @@ const STOP = fields(
     view: VIEW,
     choices: {
       ...map(
-        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no numbered steps for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
+        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no numbered steps for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With that or `requests: typed`, a picture stays on the request that the reader has sent. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
         { type: 'string' },
       ),
       properties: { layers: LAYERS },
@@ -125,10 +125,10 @@ const STOP = fields(
     outage: OUTAGE,
     tasks: list('What the reader does in this stop. Each task is ticked off when its condition holds.', TASK, 1, 30),
     request: text('The command line that the button "Send a request" runs in the terminal.'),
-    objects: list('Beside tasks, the picture shows only these objects from here on, with what they own.', {
+    objects: list('Beside tasks, the picture shows only these objects from here on, with what they own. On the map, `used` stands for those that each stop names in its conditions, commands and files, those that are created in it, and those that its users call.', {
       type: 'string',
-      pattern: '^(all|[A-Z]\\w*(/\\S+)?)$',
-      examples: ['Service', 'Deployment/web', 'all'],
+      pattern: '^(all|used|[A-Z]\\w*(/\\S+)?)$',
+      examples: ['Service', 'Deployment/web', 'used', 'all'],
     }),
     edit: either(
       'The files that the reader can edit beside the tasks, which the terminal sees too. Each starts as in "files", or empty, and later stops find it as the reader left it.',

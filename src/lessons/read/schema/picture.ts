@@ -1,5 +1,6 @@
 /** The views and the parts of the picture that a lesson can name. */
 import { MAP_LAYERS } from '../../../model/map-layers.ts';
+import { MAP_DETAILS } from '../../../model/shown-parts.ts';
 import { IDEAS, VIEW_NAMES } from '../../../model/view-addresses.ts';
 import { type Schema, text } from '../../../runs/schema/forms.ts';
 
@@ -17,7 +18,7 @@ export const PARTS = [
   'dns',
   'cloud',
 ];
-const DRAWN = [...PARTS, 'workers', 'pods', 'control-planes', 'users', 'workloads', 'objects', 'all'];
+const DRAWN = [...PARTS, 'workers', 'pods', 'control-planes', 'users', 'workloads', 'objects', ...MAP_DETAILS, 'all'];
 export const PART: Schema = {
   type: 'string',
   pattern: `^(${DRAWN.join('|')}|.+[/@].+)$`,

@@ -10,10 +10,10 @@ const MOMENT_MS = 1_800;
 export const isJustNow = (sheet: Sheet, at: number | undefined, moments = 1): boolean =>
   momentsSince(sheet, at) < moments;
 
-/** Whether a picture still tells of what happened then. A slide tells all that its stop has done, and none of its preparation. */
+/** Whether a picture still tells of what happened then. A stop tells nothing from before it, and a slide all that it has done. */
 export function isNews({ focus: { guided, commandsFrom }, state }: Sheet, at: number | undefined, ms: number): boolean {
-  if (at === undefined) return false;
-  return guided?.isPresented && commandsFrom !== undefined ? at > commandsFrom : state.now - at < ms;
+  if (at === undefined || (commandsFrom !== undefined && at <= commandsFrom)) return false;
+  return (guided?.isPresented === true && commandsFrom !== undefined) || state.now - at < ms;
 }
 
 /** How many moments the reader has watched since that time. A picture shows one step of a quick event in each. */

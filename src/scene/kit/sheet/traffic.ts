@@ -39,6 +39,9 @@ export interface Traffic {
   readonly users?: UsersView;
 }
 
+/** A lesson speaks of the request that the reader has sent, in this stop (`own`) or in any (`typed`). */
+export const keepsTyped = (sheet: Sheet): boolean => ['own', 'typed'].includes(sheet.choice('requests') ?? '');
+
 /** The requests of a command that was just typed, or else of the first stream that `suits`. */
 export function trafficOf(sheet: Sheet, suits: (request: PastRequest) => unknown = () => true, most = MOST): Traffic {
   const { users: all, now } = sheet.state;
@@ -52,8 +55,7 @@ export function trafficOf(sheet: Sheet, suits: (request: PastRequest) => unknown
     .find(({ requests }) => requests.length > 0);
   const typedAt = commands.at(-1)?.sentAt;
   if (typedAt === undefined || stream === undefined) return stream ?? { requests: commands };
-  // A lesson that shows only the requests of its stop speaks of the one that the reader has sent.
-  const isKept = sheet.choice('requests') === 'own' || now - typedAt < TYPED_MS;
+  const isKept = keepsTyped(sheet) || now - typedAt < TYPED_MS;
   const isFresh = typedAt > (stream.users.isScript ? 0 : stream.users.since) && isKept;
   return isFresh || typedAt > (stream.requests.at(-1)?.sentAt ?? 0) ? { requests: commands } : stream;
 }

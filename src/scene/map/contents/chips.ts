@@ -12,7 +12,7 @@ import { type App, byAge, templateOf } from '../../kit/apps.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import type { Parts } from '../parts.ts';
+import { type Parts, showsStatus } from '../parts.ts';
 import { TEXT } from '../text.ts';
 import type { Entrance } from './entrances.ts';
 import type { Wanted } from './index.ts';
@@ -83,7 +83,8 @@ export function chipsOf(
   const keys = parts.has('objects') ? affecting(state, row, others).filter(isDue) : [];
   const chips = [...entrances.filter(isShown).map(entranceChip), ...keys.map((key) => chipOf(state, key))];
   // That an object is missing would be a cause.
-  return parts.has('causes') ? chips : chips.filter(({ key }) => state.object(key)).map(silent);
+  const present = parts.has('causes') ? chips : chips.filter(({ key }) => state.object(key));
+  return showsStatus(parts) ? present : present.map(silent);
 }
 
 export const entranceChip = (entrance: Entrance): Chip => ({
@@ -113,14 +114,22 @@ export function shelfOf(
   // A detour leaves out what the slides have put there, until it changes or is in trouble.
   const left = focus.guided?.leftBySlides?.etcdRevision ?? -1;
   const isSelected = (key: string): boolean => focus.selection?.type === 'object' && focus.selection.key === key;
-  return others
+  const chips = others
     .filter((object) => !isBound(object) && !inRows.has(keyIn(object)))
     .sort(byAge)
     .reverse()
     .map((object) => ({ chip: chipOf(state, keyIn(object)), revision: Number(object.metadata.resourceVersion) }))
     .filter(({ chip, revision }) => !(revision <= left) || chip.isBad || isSelected(chip.key))
-    .map(({ chip }) => (parts.has('causes') ? chip : silent(chip)));
+    .map(({ chip }) => (showsStatus(parts) ? chip : silent(chip)));
+  return parts.has('status') ? [...podSecurityChips(state), ...chips] : chips;
 }
+
+/** A namespace has a label instead of an object for the Pod Security Standard that it enforces. */
+const podSecurityChips = (state: ClusterState): Chip[] =>
+  objectsOf(state, state.keysOfKind('Namespace')).flatMap((namespace) => {
+    const level = namespace.metadata.labels?.['pod-security.kubernetes.io/enforce'];
+    return level === undefined ? [] : { ...chipOf(state, keyIn(namespace)), kind: 'Pod Security', name: level };
+  });
 
 /** The keys of the objects that select, scale or are used by a row's pods. One that they need may be missing. */
 function affecting(state: ClusterState, row: Row, others: readonly KubernetesObject[]): string[] {

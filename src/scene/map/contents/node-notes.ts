@@ -8,6 +8,7 @@ import { BAD, FAINT, SOFT, WARN } from '../../kit/colours.ts';
 import { verdictOnNode } from '../../kit/node-verdicts.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
+import { showsStatus } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';
 import type { Contents } from './index.ts';
@@ -22,16 +23,16 @@ const STOPPABLE = ['kubelet', 'containerd', 'kube-proxy'] as const;
 export function nodeNotesOf(sheet: Sheet, contents: Contents, column: Column, hasRecords: boolean): Note[] {
   const { state, focus } = sheet;
   const { node = '', nodes, zone } = column;
-  const notes = contents.parts.has('causes') ? troublesOf(state, contents, column, hasRecords) : [];
+  const notes = showsStatus(contents.parts) ? troublesOf(state, contents, column, hasRecords) : [];
+  const isRepeated = ({ words }: Note): boolean => words === SHARED.node.tainted;
   const tainted =
-    contents.parts.has('capacity') &&
+    (contents.parts.has('capacity') || (contents.parts.has('status') && notes.some(isRepeated))) &&
     taintsOf(
       objectsOf(
         state,
         nodes.map((one) => `Node//${one}`),
       ),
     );
-  const isRepeated = ({ words }: Note): boolean => words === SHARED.node.tainted;
   if (tainted) notes.splice(0, Infinity, ...notes.filter((note) => !isRepeated(note)), tainted);
   const own = contents.annotations?.nodeNotes.get(column.id);
   if (own !== undefined) notes.push(own);

@@ -92,7 +92,7 @@ export function shownPods(
       pod,
       node,
       tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(20, 60 - 20 * age), OLD_SHADE) },
-      tag: revision?.tag,
+      tag: (parts.has('versions') ? imageTagOf(pod) : undefined) ?? revision?.tag,
       ...look,
       isFailing: failure !== undefined,
       wait: row.folded ? undefined : waits.ofPod(pod),
@@ -100,6 +100,8 @@ export function shownPods(
     };
   });
 }
+
+const imageTagOf = ({ spec }: Pod): string | undefined => /:([\w.-]{1,12})$/.exec(spec.containers[0]?.image ?? '')?.[1];
 
 /** The right side of the map is what really runs. A pod is only an outline there until its kubelet has begun with it. */
 function tileOnNode(sheet: Sheet, pod: Pod): Tile {

@@ -1,8 +1,9 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
-import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isPeoples } from '../../../model/apps/app-map.ts';
 import { groupBy } from '../../../model/lists.ts';
-import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { topOwnerOf } from '../../../model/objects/top-owner.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { type App, type Apps, byAge, selects } from '../../kit/apps.ts';
@@ -51,12 +52,15 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
   const listed = new Map(services.map((service) => [service, listedApps(state, apps, service)]));
   const rows = [...groups].map(([id, members]): Row => {
     const object = topOwnerOf(state, members[0].object);
+    const isLonePod = object.kind === 'Pod' && members.length === 1;
     return {
       id,
       type: object.kind === 'Pod' ? 'bare-pods' : 'owner',
       namespace: members[0].object.metadata.namespace ?? '',
       isSystem: !isPeoples(object),
       object,
+      // A task calls a pod by its name, for which a phone may have no room beside it.
+      ...(isLonePod && focus.guided?.isBesideTask && { title: ['Pod', object.metadata.name] as const }),
       colour: members[0].colour,
       apps: members,
       pods: members.length === 1 ? members[0].pods : members.flatMap(({ pods }) => pods),
@@ -87,19 +91,6 @@ export function homesIn(rows: readonly Row[]): Record<string, string[]> {
   for (const { id, services } of rows.filter(hasPods))
     for (const { uid = '' } of services.map(({ metadata }) => metadata)) homes[uid] = [...(homes[uid] ?? []), id];
   return homes;
-}
-
-/** The limit ends a circle of owner references. */
-const MOST_OWNERS = 5;
-
-/** A static pod's owner is its Node, which is a column instead. */
-function topOwnerOf(state: ClusterState, object: KubernetesObject, left = MOST_OWNERS): KubernetesObject {
-  const reference = controllerOf(object);
-  if (reference === undefined || left === 0 || ['Node', 'Service', 'Pod'].includes(reference.kind)) return object;
-  const owner =
-    state.object(keyOf(reference.kind, object.metadata.namespace, reference.name)) ??
-    state.object(keyOf(reference.kind, '', reference.name));
-  return owner?.metadata.uid === reference.uid ? topOwnerOf(state, owner, left - 1) : object;
 }
 
 /** A Service with more slices has thousands of endpoints, and only its selector says which rows it belongs to. */

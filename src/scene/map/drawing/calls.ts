@@ -9,6 +9,7 @@ import { isOff } from '../contents/columns.ts';
 import { makesCall } from '../contents/order.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { showsStatus } from '../parts.ts';
 import { TEXT } from '../text.ts';
 import { isDrawn } from './pipes.ts';
 import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
@@ -37,7 +38,7 @@ export function addCalls(map: MapDrawing): CallTracks {
       from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || (isFailing && !isCrossed);
     if (!isInFocus && (from.isThin || (!isNext && (isCrossed || contents.calls.length > FEW_CALLS)))) continue;
     const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
-    const isRed = isFailing && contents.parts.has('causes');
+    const isRed = isFailing && showsStatus(contents.parts);
     const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);
     for (const cell of map.cells.get(from.id) ?? []) {
       const items = cell.items.filter(({ pods }) => makesCall(sheet, pods[0].pod, call));

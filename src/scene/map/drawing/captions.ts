@@ -125,6 +125,7 @@ export function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow)
 
 /** Those that the spelled-out rule lists. A version never takes an address's place when another rule is opened. */
 function showsAddress({ contents }: MapDrawing, { services }: PlacedRow, { tag }: ShownPod): boolean {
+  if (contents.parts.has('addresses')) return true;
   return contents.parts.has('rules') && services.some((one) => one === contents.service || tag !== undefined);
 }
 

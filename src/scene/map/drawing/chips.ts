@@ -9,11 +9,14 @@ import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import type { Chip } from '../contents/chips.ts';
 import { type Entrance, entranceId } from '../contents/entrances.ts';
-import type { ShownRow } from '../contents/index.ts';
+import type { Contents, ShownRow } from '../contents/index.ts';
 import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
 import { GAP, type Placed, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isSelected, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+
+/** A chip in a narrow gutter shows about so many letters of a name. */
+const ALIKE = 8;
 
 export function addChips(map: MapDrawing): void {
   const { layout } = map;
@@ -35,7 +38,7 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
   const isNamed = entrance?.key !== entrance?.service || !entrance ? contents.roles.concerns(key) : false;
   const taken = status === '' ? 0 : Math.min(area.width * 0.6, widthOf(status, true) + GAP);
   const width = area.width - taken - 18;
-  const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2);
+  const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2, hasTwin(contents, chip));
   // The kind says more than the end of the name does, except of an entrance or of what somebody has to repair.
   const dropsKind = short !== name && (entrance !== undefined || isBad);
   const ground = chip.colour ? mix(chip.colour, 20) : SURFACE;
@@ -66,6 +69,12 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
     ...(entrance && entranceOptions(entrance)),
   });
 }
+
+/** Another chip's name begins like its own, so only their ends tell them apart. */
+const hasTwin = ({ rows, shelf }: Contents, { key, kind, name }: Chip): boolean =>
+  [...shelf, ...rows.flatMap(({ chips }) => chips)].some(
+    (one) => one.key !== key && one.kind === kind && !one.entrance && one.name.startsWith(name.slice(0, ALIKE)),
+  );
 
 function entranceOptions({ key, service, kind, words, problem, health }: Entrance): BoxOptions {
   const title = key === service ? kind : `${kind} ${splitKey(key).name}`;

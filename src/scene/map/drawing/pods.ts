@@ -1,14 +1,16 @@
 /** The pods on their nodes. */
 
+import { policiesOf } from '../../../model/network/network-policies.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, INK, mix, ON_APP, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
-import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { doing, remove } from '../../kit/sheet/acts.ts';
 import { MANILA, washed } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { around, box, type Drawing, disc, glyph, ornament } from '../../kit/sheet/marks.ts';
+import { around, box, type Drawing, disc, glyph, line, ornament } from '../../kit/sheet/marks.ts';
 import { restartCount, type Tile, tile, tileBody } from '../../kit/sheet/pods.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
@@ -66,6 +68,7 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
   const { sheet, contents } = map;
   const { id, pods, area, isCount } = item;
   const [first] = pods;
+  if (contents.parts.has('status')) addWall(sheet, item);
   const { key, pod, word } = first;
   const isNamed = pods.some((one) => contents.roles.isSubject(one.key));
   const look = { ...first.tile, colour: hueIn(row, first.tile.colour) };
@@ -92,6 +95,16 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
     ...(!isCount && { arrival: arrivalOf(map, first, area) }),
     ...(!isCount && area.width >= TARGET && deletionOf(map, first)),
   });
+}
+
+/** A NetworkPolicy that guards the way into a pod is a wall around it, as in the picture of that idea. */
+function addWall(sheet: Sheet, { id, area, pods: [{ pod }] }: Item): void {
+  if (policiesOf(storeOf(sheet.state), 'Ingress', pod).length === 0) return;
+  const strokeWidth = clamp(area.height * 0.08, 4, 8);
+  const wall = inset(area, -1.5 * strokeWidth);
+  // It is open at the foot, where the pod's name stands.
+  const corners = [point(wall.x, bottom(area)), wall, point(right(wall), wall.y), point(right(wall), bottom(area))];
+  sheet.add(`wall/${id}`, line(corners, { radius: wall.height * 0.26, stroke: INK, strokeWidth }), { glides: true });
 }
 
 function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: boolean): Drawing {
@@ -132,7 +145,8 @@ function cornerBadge({ area, pods, isCount }: Item, wait: Wait | undefined): Dra
 /** A figure or a lesson's stop that leaves out the API server has no more in it than its author has seen. */
 function showsRestarts({ sheet: { focus }, contents }: MapSheet): boolean {
   const isFreePlay = focus.figure === undefined && (focus.guided?.touch.includes('*') ?? true);
-  return isFreePlay || focus.guided?.leftBySlides !== undefined || contents.plane !== undefined;
+  const isAskedFor = contents.parts.has('status') || contents.plane !== undefined;
+  return isFreePlay || isAskedFor || focus.guided?.leftBySlides !== undefined;
 }
 
 /** A pod that has just been given its node flies there from its record. */

@@ -5,8 +5,10 @@
  */
 
 import { groupBy } from '../../../model/lists.ts';
+import { FAINT } from '../../kit/colours.ts';
 import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { nodeStatus } from '../../kit/status.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
@@ -112,7 +114,10 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const isTight = isBelow && !fit.isSnug && (isLow || contents.plannedRows > 1);
   const agentCount = shown.some(({ node }) => node !== undefined) ? contents.agents.length : 0;
   const agents = agentsLayoutOf(agentCount, { isTight, hasBus: plane !== undefined });
-  const notesHeight = plateHeight > 0 && (parts.has('causes') || contents.annotations) ? LINE + 6 : 0;
+  // A lesson has little room, so it keeps none for the notes of nodes that are well.
+  const isUnwell = (node: string): boolean => nodeStatus(sheet.state, node).colour !== FAINT;
+  const hasNotes = parts.has('causes') || contents.annotations || (parts.has('status') && nodes.some(isUnwell));
+  const notesHeight = plateHeight > 0 && hasNotes ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
   const shelf = placeShelf(sheet, contents, shelfRoom, fit);

@@ -5,6 +5,7 @@ import { isAddOn } from '../../../model/apps/add-ons.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { isGateway } from '../../../model/network/gateways.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { MAP_DETAILS } from '../../../model/shown-parts.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -44,6 +45,7 @@ export function lessonParts(sheet: Sheet): Set<Part> {
   add(namesAll || isAskedFor('services') || parts.has('kube-proxy'), 'services');
   add(parts.has('kube-proxy'), 'rule-dots');
   add(isAskedFor('objects') && !hasPlane, 'objects', 'all-objects');
+  for (const detail of MAP_DETAILS) add(only?.includes(detail), detail);
   add(only?.includes('cloud'), 'absent');
   add(guided?.isBesideTask, 'steppers');
   // Nobody copies a whole name from a slide.
@@ -67,7 +69,7 @@ function grown({ state }: Sheet, acting: readonly string[]): string[] {
 }
 
 /** Add-ons bring these along. */
-const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
+export const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
 
 export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   const { state, focus, apps } = sheet;
@@ -75,7 +77,10 @@ export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   const addOns = parts.has('all-objects') ? apps.all.filter(({ object }) => isAddOn(object) || isGateway(object)) : [];
   const theirs = new Set(addOns.map(({ object }) => object.metadata.namespace).filter((name) => name !== 'default'));
   const isOfGateway = (key: string): boolean => state.object(key)?.metadata.ownerReferences?.[0]?.kind === 'Gateway';
+  // A row looks up its settings by name, which also finds those that a lesson has left out.
+  const isListed = (key: string): boolean => !focus.isNarrowed || state.keysOfKind(splitKey(key).kind).includes(key);
   const shows = (key: string): boolean =>
+    isListed(key) &&
     !isSystemKey(key) &&
     !OF_THE_CLUSTER.test(key) &&
     !theirs.has(splitKey(key).namespace) &&

@@ -98,6 +98,6 @@ export function viewOf(now: LessonState): string | undefined {
 
 /** Leaves out the objects that the present stop is not about, in Learn and on a slide. */
 export function narrowingOf(session: Session): View['narrow'] {
-  const { lesson, index } = lessonStore(session).getState();
-  return lesson && narrowingAt(lesson, index);
+  const { lesson, index, visits } = lessonStore(session).getState();
+  return lesson && narrowingAt(lesson, index, visits[index]);
 }

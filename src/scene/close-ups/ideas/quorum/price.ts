@@ -1,3 +1,4 @@
+import { keyOf } from '../../../../model/objects/keys.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
 import { sh } from '../../../../model/text/shell-word.ts';
 import { BAD, GOOD, WARN } from '../../../kit/colours.ts';
@@ -11,6 +12,8 @@ import type { Group } from './members.ts';
 import { TEXT } from './text.ts';
 
 const PLACE = { namespace: 'default', name: 'orrery-price' };
+
+export const PRICE_KEY = keyOf('ConfigMap', PLACE.namespace, PLACE.name);
 
 export const prices = (price: number): object => ({
   apiVersion: 'v1',

@@ -10,7 +10,7 @@ import { badge, cross, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { TITLE, text } from '../../../kit/sheet/type.ts';
 import type { Group, Member, Side } from './members.ts';
-import type { Price } from './price.ts';
+import { PRICE_KEY, type Price } from './price.ts';
 import { TEXT } from './text.ts';
 
 export const discY = (sheet: Sheet): number => sheet.by(222, 256);
@@ -128,6 +128,6 @@ export function addMember(
       }),
       isConfirmed && room > 130 && tick(shifted(copy, copy.width - 2, 5), 11),
     ],
-    { label: TEXT.price(String(value ?? '–')) },
+    { label: TEXT.price(String(value ?? '–')), aliases: [PRICE_KEY] },
   );
 }

@@ -1,6 +1,6 @@
 /** The policies that make a wall, each as a card that says whom it lets in. */
 
-import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../../model/api/generated/types.ts';
+import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../../model/api/generated/types.ts';
 import { selectorOf, selectorText } from '../../../../model/api/selectors.ts';
 import { type PolicyRule, rulesOf } from '../../../../model/network/network-policies.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
@@ -18,8 +18,8 @@ import { TEXT } from './text.ts';
 const HEAD = 31;
 const LINE = 24;
 
-const wordsOf = (selector: LabelSelector): string =>
-  selectorText(selectorOf(selector))
+const wordsOf = (selector: Parameters<typeof selectorText>[0]): string =>
+  selectorText(selector)
     .replace('kubernetes.io/metadata.name=', '')
     .replace(/[\w.-]+\.\w+\//g, '…/');
 
@@ -28,10 +28,10 @@ function conditionsOf(
   { ports }: PolicyRule,
   hasStrangers: boolean,
 ): string[] {
-  const pods = podSelector && wordsOf(podSelector);
-  const namespaces = namespaceSelector && wordsOf(namespaceSelector);
-  const who = [ipBlock?.cidr, pods, namespaces && TEXT.namespace(namespaces)].filter(Boolean) as string[];
-  if (hasStrangers && pods && namespaceSelector === undefined) who.push(TEXT.here);
+  const pods = (podSelector ? (selectorOf(podSelector) ?? []) : []).map((one) => wordsOf([one]));
+  const namespaces = namespaceSelector && wordsOf(selectorOf(namespaceSelector));
+  const who = [ipBlock?.cidr, ...pods, namespaces && TEXT.namespace(namespaces)].filter(Boolean) as string[];
+  if (hasStrangers && pods.length > 0 && namespaceSelector === undefined) who.push(TEXT.here);
   const everybody = namespaceSelector ? TEXT.anyNamespace : podSelector ? TEXT.ownPods : TEXT.anybody;
   const where = ports
     .map(({ port, protocol, endPort }) => `${port ?? protocol}${endPort ? `-${endPort}` : ''}`)
@@ -39,12 +39,11 @@ function conditionsOf(
   return [...(who.length === 0 || namespaces === '' ? [...who, everybody] : who), ...(where ? [TEXT.port(where)] : [])];
 }
 
-/** The pod's value for the first label that the rules ask about. */
-export function labelAskedOf(policies: readonly NetworkPolicy[], { metadata }: Pod): string | undefined {
+/** The pod's labels that the rules ask about. */
+export function labelsAskedOf(policies: readonly NetworkPolicy[], { metadata: { labels = {} } }: Pod): string[] {
   const peers = policies.flatMap((one) => rulesOf(one, 'Ingress')).flatMap(({ peers }) => peers);
   const keys = peers.flatMap(({ podSelector }) => selectorOf(podSelector) ?? []).map(({ key }) => key);
-  const key = keys.find((one) => metadata.labels?.[one] !== undefined);
-  return key && `${key.replace(/.*\//, '…/')}=${metadata.labels?.[key]}`;
+  return [...new Set(keys)].flatMap((key) => (key in labels ? `${key.replace(/.*\//, '…/')}=${labels[key]}` : []));
 }
 
 /** One line for each condition. Those of an entry must all hold, and any of the entries is enough. */

@@ -3,7 +3,7 @@ import { BAD, CANVAS, GOOD, INK, mix, OUTLINE, SOFT } from '../../../kit/colours
 import { bottom, centre, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';
 import { button, choosing, note } from '../../../kit/sheet/controls.ts';
-import { around, box, shifted } from '../../../kit/sheet/marks.ts';
+import { around, boundsOf, box, shifted } from '../../../kit/sheet/marks.ts';
 import { addPod, fewOf } from '../../../kit/sheet/pods.ts';
 import { addQuestion } from '../../../kit/sheet/question.ts';
 import { cross, pill, pipe, thinLine, tick } from '../../../kit/sheet/shapes.ts';
@@ -11,10 +11,11 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, named, text } from '../../../kit/sheet/type.ts';
 import { buildWall, connect, openGate } from './acts.ts';
 import { isBlocked, type Pair, type Party, pairOf, wallOf } from './parties.ts';
-import { addRuleList, labelAskedOf } from './rule-list.ts';
+import { addRuleList, labelsAskedOf } from './rule-list.ts';
 import { TEXT } from './text.ts';
 
 const MOST_CALLERS = 3;
+const MOST_LABELS = 2;
 /** Those beyond this many are only counted. */
 const MOST_ASKED = 40;
 /** A pipe stays wide for so long after a request. */
@@ -150,13 +151,22 @@ function addCaller(sheet: Sheet, call: Call): void {
     }),
     isAway && text(home, TEXT.inNamespace(caller.namespace), { width: 152, colour: SOFT, isName: true }),
   ]);
-  const asked = labelAskedOf(wallOf(sheet, target, 'Ingress'), caller.pod);
-  if (asked !== undefined && !sheet.isNarrow && pair?.verdict !== 'out' && pair?.verdict !== 'dns')
-    sheet.add(
-      `label/${caller.key}`,
-      text(shifted(at, 56, -26), asked, { width: 170, align: 'start', isMono: true, isName: true, colour: SOFT }),
-    );
+  if (pair?.verdict !== 'out' && pair?.verdict !== 'dns') addLabels(sheet, call);
   if (pair !== undefined) addWay(sheet, call, pair);
+}
+
+/** On a narrow sheet they lie on the pipe, where the button that opens a gate would be. */
+function addLabels(sheet: Sheet, { caller, target, at }: Call): void {
+  if (sheet.isNarrow && sheet.offers(`fix/${caller.key}`)) return;
+  const labels = labelsAskedOf(wallOf(sheet, target, 'Ingress'), caller.pod).slice(0, MOST_LABELS);
+  const style = { width: sheet.by(170, 150), isMono: true, isName: true, colour: SOFT };
+  const lines = labels.flatMap((label, i) =>
+    sheet.isNarrow
+      ? text(point(at.x, 267 + (i - (labels.length - 1) / 2) * 23), label, style)
+      : text(shifted(at, 56, -26 - (labels.length - 1 - i) * 23), label, { ...style, align: 'start' }),
+  );
+  const ground = sheet.isNarrow && lines.length > 0 && box(boundsOf(lines), { radius: 6, fill: CANVAS });
+  sheet.add(`label/${caller.key}`, [ground, lines]);
 }
 
 function addWay(sheet: Sheet, { caller, target, at, places, hasWall, hasNote }: Call, pair: Pair): void {
