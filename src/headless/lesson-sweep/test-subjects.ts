@@ -182,7 +182,10 @@ function keysIn(state: ClusterState, boxes: readonly Box[], view: string): strin
     ...(selects?.type === 'object' ? [selects.key] : []),
     ...(selects?.type === 'machine' ? [`Node//${selects.name}`] : []),
   ]);
-  return objectsOf(state, [view.split('/').slice(2).join('/'), ...keys]).flatMap((object) => [keyIn(object), keyIn(topOwnerOf(state, object))]);
+  return objectsOf(state, [view.split('/').slice(2).join('/'), ...keys]).flatMap((object) => [
+    keyIn(object),
+    keyIn(topOwnerOf(state, object)),
+  ]);
 }
 
 /**

@@ -22,7 +22,6 @@ const SHARES: Readonly<Record<string, Share>> = {
 };
 
 const FOLDERS_WITH_EVIDENCE = ['basics', 'advanced', 'chapters', 'paths'];
-const FOLDERS_IN_LEARN = [...FOLDERS_WITH_EVIDENCE, 'challenges'];
 
 const views = await loadAllViews();
 
@@ -36,7 +35,7 @@ export function flawsInSweep(path: string, lesson: Lesson): Flaw[] {
   const watched = watchCluster(clusterFor(lesson));
   const checks = [
     new PictureCheck(lesson, watched, views),
-    ...(FOLDERS_IN_LEARN.includes(folderOf(path)) ? [new SubjectCheck(lesson, watched, views)] : []),
+    new SubjectCheck(lesson, watched, views),
     ...(FOLDERS_WITH_EVIDENCE.includes(folderOf(path)) ? [new EvidenceCheck(lesson, watched, views)] : []),
     ...(folderOf(path) === 'challenges' ? [new CauseCheck(watched, views)] : []),
   ];

@@ -70,6 +70,10 @@ it('shows whatever the reader creates', () => {
 
 it('leaves nothing out of a close-up, of meters or of homework', () => {
   const { lesson: homework } = homeworkOf(lessonWith('true'));
-  for (const lesson of [lessonWith('true', { view: 'idea/capacity' }), lessonWith('true', { show: ['capacity'] }), homework])
+  for (const lesson of [
+    lessonWith('true', { view: 'idea/capacity' }),
+    lessonWith('true', { show: ['capacity'] }),
+    homework,
+  ])
     expect(shownIn(lesson, 'Deployment')).toEqual(['mail', 'shop', 'stock']);
 });

@@ -96,7 +96,12 @@ function observedHostOf(cluster: SimulatedCluster, observers: readonly Observer[
 }
 
 /** Tells the observers that a stop has been entered, and returns one that speaks for them all. */
-function allAt(observers: readonly Observer[], index: number, stopData: StopData, entry: Entry): Required<StopObserver> {
+function allAt(
+  observers: readonly Observer[],
+  index: number,
+  stopData: StopData,
+  entry: Entry,
+): Required<StopObserver> {
   const all = withoutCost(() => observers.flatMap((one) => one.onStop?.(index, stopData, entry) ?? []));
   return {
     onNextTask: () => tellEach(all, (one) => one.onNextTask?.()),

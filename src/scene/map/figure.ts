@@ -125,11 +125,9 @@ function figureContents(sheet: Sheet, options: FigureOptions): Contents {
   return { ...contents, annotations: annotationsOf(state, contents, options) };
 }
 
-/** The usual heading of pods without an owner is too long for a phone, and says little of a single one. */
-function shortTitleOf({ isNarrow }: Sheet, { type, pods, object }: ShownRow): ShownRow['title'] {
-  if (type !== 'bare-pods') return undefined;
-  if (pods.length === 1) return ['Pod', object.metadata.name];
-  return isNarrow ? ['', 'Pods'] : undefined;
+/** The usual heading of pods without an owner is too long for a phone. */
+function shortTitleOf({ isNarrow }: Sheet, { type, pods }: ShownRow): ShownRow['title'] {
+  return isNarrow && type === 'bare-pods' && pods.length > 1 ? ['', 'Pods'] : undefined;
 }
 
 /** A ReplicaSet or a Job has the colour of its pods. */

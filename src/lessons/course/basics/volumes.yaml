@@ -291,7 +291,6 @@ stops:
 
   - name: A disk for each pod
     view: idea/cluster
-    show: [workers, users, objects, storage]
     shop: false
     touch: ['Pod/default/baskets-1*', 'scale-up/StatefulSet/*', 'scale-down/StatefulSet/*']
     speed: 5
@@ -377,7 +376,6 @@ stops:
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
 
   - name: 'Puzzle: the hidden orders'
-    show: [workers, users, objects]
     edit: shop.yaml
     speed: 5
     prepare:

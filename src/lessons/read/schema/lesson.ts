@@ -125,11 +125,14 @@ const STOP = fields(
     outage: OUTAGE,
     tasks: list('What the reader does in this stop. Each task is ticked off when its condition holds.', TASK, 1, 30),
     request: text('The command line that the button "Send a request" runs in the terminal.'),
-    objects: list('Beside tasks, the picture shows only these objects from here on, with what they own. On the map, `used` stands for those that each stop names in its conditions, commands and files, those that are created in it, and those that its users call.', {
-      type: 'string',
-      pattern: '^(all|used|[A-Z]\\w*(/\\S+)?)$',
-      examples: ['Service', 'Deployment/web', 'used', 'all'],
-    }),
+    objects: list(
+      'Beside tasks, the picture shows only these objects from here on, with what they own. On the map, `used` stands for those that each stop names in its conditions, commands and files, those that are created in it, and those that its users call.',
+      {
+        type: 'string',
+        pattern: '^(all|used|[A-Z]\\w*(/\\S+)?)$',
+        examples: ['Service', 'Deployment/web', 'used', 'all'],
+      },
+    ),
     edit: either(
       'The files that the reader can edit beside the tasks, which the terminal sees too. Each starts as in "files", or empty, and later stops find it as the reader left it.',
       FILE_NAME,

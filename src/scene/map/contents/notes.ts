@@ -36,12 +36,11 @@ export function titleOf({
   title,
   pods,
   apps,
-  services,
 }: Row): readonly [kind: string, name: string] {
   if (title) return title;
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
-  // Bare pods have a row for each Service, and those rows would all have the same heading.
-  const isLonePod = apps.length === 1 && services.length > 0;
+  // A phone may have no room for the name beside the pod.
+  const isLonePod = apps.length === 1 && !isSystem;
   if (type !== 'bare-pods' || isLonePod) return [object.kind, object.metadata.name];
   return ['', pods.every((pod) => controllerOf(pod)?.kind === 'Node') ? TEXT.staticPods : TEXT.barePods];
 }

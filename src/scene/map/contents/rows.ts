@@ -52,15 +52,12 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
   const listed = new Map(services.map((service) => [service, listedApps(state, apps, service)]));
   const rows = [...groups].map(([id, members]): Row => {
     const object = topOwnerOf(state, members[0].object);
-    const isLonePod = object.kind === 'Pod' && members.length === 1;
     return {
       id,
       type: object.kind === 'Pod' ? 'bare-pods' : 'owner',
       namespace: members[0].object.metadata.namespace ?? '',
       isSystem: !isPeoples(object),
       object,
-      // A task calls a pod by its name, for which a phone may have no room beside it.
-      ...(isLonePod && focus.guided?.isBesideTask && { title: ['Pod', object.metadata.name] as const }),
       colour: members[0].colour,
       apps: members,
       pods: members.length === 1 ? members[0].pods : members.flatMap(({ pods }) => pods),

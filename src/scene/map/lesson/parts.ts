@@ -69,7 +69,8 @@ function grown({ state }: Sheet, acting: readonly string[]): string[] {
 }
 
 /** Add-ons bring these along. */
-export const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
+export const OF_THE_CLUSTER =
+  /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
 
 export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   const { state, focus, apps } = sheet;
