@@ -8,7 +8,7 @@ import { type Language, languageOf } from '../words/language.ts';
 import { LANGUAGES } from '../words/languages.ts';
 
 const ENGLISH = languageOf(NO_TRANSLATION);
-const COMPLETE = ['de', 'es'];
+const COMPLETE = ['de', 'es', 'zh'];
 const sentences = new Set([...englishPhrases().values()].flat());
 
 const cluster = createCluster({ seed: 1 });
@@ -46,7 +46,7 @@ for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
       const terms = finderFor(await words.glossary())
         .split(story)
         .map(({ term }) => term?.toLowerCase());
-      expect(terms).toEqual(expect.arrayContaining(['pod', 'scheduler', 'kubelet']));
+      expect(terms).toEqual(expect.arrayContaining(['pod', code === 'zh' ? '调度器' : 'scheduler', 'kubelet']));
     });
 
     it('explains every term, and knows the parts of the diagram by their English names', async () => {

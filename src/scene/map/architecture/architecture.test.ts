@@ -114,9 +114,9 @@ describe('the architecture', () => {
       for (const room of ROOMS) {
         const scene = drawn(healthy, SWITCHES, room, view);
         expectSound(scene, room);
-        expect(textOf([boxIn(scene, 'cloud-controller-manager')])).toMatch(/op[tc]ional/);
-        expect(textOf([boxIn(scene, 'containerd@kind-worker')])).toMatch(/runtime/i);
-        expect(textOf([boxIn(scene, 'kubelet@kind-worker')]), `${room.width}`).toMatch(/pods/i);
+        expect(textOf([boxIn(scene, 'cloud-controller-manager')])).toMatch(/op[tc]ional|可选/);
+        expect(textOf([boxIn(scene, 'containerd@kind-worker')])).toMatch(/runtime|运行时/i);
+        expect(textOf([boxIn(scene, 'kubelet@kind-worker')]), `${room.width}`).toMatch(/pod/i);
         expectSound(drawn(broken, SWITCHES, room, view), room);
       }
   }, 120_000);
