@@ -32,9 +32,11 @@ export function withType<T>(size: number, draw: () => T): T {
 /** The size that text of this size begins with. Measure with it whatever is as wide as its text. */
 export const typeSize = (size = SMALL): number => Math.max(size, wantedSize);
 
-/** The room that the longest of these names takes in bold. */
+/** The room that the longest of these names takes, in bold or not. A bold space is narrower than a plain one. */
 export const widestOf = (names: readonly string[]): number =>
-  Math.ceil(Math.max(0, ...names.map((name) => textWidth(name, { size: SMALL, isBold: true }))));
+  Math.ceil(
+    Math.max(0, ...names.flatMap((name) => [true, false].map((isBold) => textWidth(name, { size: SMALL, isBold })))),
+  );
 
 export interface TextStyle {
   readonly size?: number;

@@ -110,13 +110,13 @@ describe('the architecture', () => {
   test('is sound in every language', async () => {
     const [healthy, broken] = [running(CLOUD, [{ ...WEB, service: 'LoadBalancer' }]), running()];
     for (const fault of FAULTS) broken.cluster.inject(fault);
-    for (const [, { architectureView: view }] of await inEachLanguage(() => import('./index.ts')))
+    for (const [code, { architectureView: view }] of await inEachLanguage(() => import('./index.ts')))
       for (const room of ROOMS) {
         const scene = drawn(healthy, SWITCHES, room, view);
         expectSound(scene, room);
         expect(textOf([boxIn(scene, 'cloud-controller-manager')])).toMatch(/op[tc]ional|可选/);
         expect(textOf([boxIn(scene, 'containerd@kind-worker')])).toMatch(/runtime|运行时/i);
-        expect(textOf([boxIn(scene, 'kubelet@kind-worker')]), `${room.width}`).toMatch(/pod/i);
+        expect(textOf([boxIn(scene, 'kubelet@kind-worker')]), `${code} ${room.width}`).toMatch(/pod/i);
         expectSound(drawn(broken, SWITCHES, room, view), room);
       }
   }, 120_000);

@@ -341,7 +341,9 @@ function nodesIn(shape: Shape, whole: Rect, { size, perLine }: Form, spare: numb
   const widths = shape.agents.map((part) => agentWidth(part, size));
   const gaps = shape.agents.map((part, i) => (i === 0 ? 0 : part === 'containerd' ? linkFor(size) : 6));
   const stretch = Math.min(1.35, (width - 2 * padFor(size) - sum(gaps)) / sum(widths));
-  const remark = widthOf(WORDS.runtime) > agentWidth('containerd', size) * stretch - 6 ? 2 : 1;
+  const wraps = (part: 'kubelet' | 'containerd', job: string): boolean =>
+    widthOf(job) > agentWidth(part, size) * stretch - 6;
+  const remark = wraps('containerd', WORDS.runtime) || wraps('kubelet', WORDS.startsPods) ? 2 : 1;
   const tile = 44 + Math.min(0.2 * spare, size - 4);
   const words = Math.max(2 * lineHeight(size), lineHeight(size) + remark * (LINE - 2));
   const card = shape.agents.length > 0 ? 13 + tile + words + 7 : 0;

@@ -1,5 +1,6 @@
 import { bottom, centre, type Point, type Rect, rect, right } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
+import { cellsIn } from '../../../../words/writing.ts';
 
 /** About the size of the button, in pixels. */
 const HEIGHT = 36;
@@ -8,7 +9,7 @@ const LETTER = 8;
 
 /** The middle of a button at the edge of a part: below it, unless it would hide fewer words and pods elsewhere. */
 export function placeBeside(part: Rect, label: string, scene: Pick<Scene, 'boxes' | 'width'>): Point {
-  const half = (PADDING + LETTER * label.length) / 2;
+  const half = (PADDING + LETTER * cellsIn(label)) / 2;
   const { x, y } = centre(part);
   const inside = Math.max(half, Math.min(x, scene.width - half));
   const worthSeeing = scene.boxes.flatMap((box): Rect[] =>
