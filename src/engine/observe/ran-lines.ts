@@ -11,6 +11,9 @@ export const ranLinesIn = (kernel: Kernel, terminal: string): readonly RanLine[]
 /** When a typed command last changed more than its own shell, or may have. */
 export const lastTypedWriteAt = (kernel: Kernel): number | undefined => kubectlIn(kernel)?.laptop?.forDisplay?.wroteAt;
 
+/** How many typed commands have changed the cluster so far. */
+export const changingCommandsIn = (kernel: Kernel): number => kubectlIn(kernel)?.laptop?.forDisplay?.changes ?? 0;
+
 /** A line that runs the very same command so often is a loop. */
 const LOOP_ROUNDS = 3;
 

@@ -17,7 +17,7 @@ import type { ExamResult } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Lesson, Stop } from './lesson.ts';
 import type { OutageRun } from './outage.ts';
-import type { FailedAttempt, TaskMark } from './tasks.ts';
+import type { FailedAttempt, Shortfall, TaskMark } from './tasks.ts';
 
 /** A stop with all that it refers to. */
 export interface StopData {
@@ -68,6 +68,10 @@ export interface TaskReport {
   readonly damage?: Damage;
   /** The index of the open task, if it only needs time. */
   readonly underWay?: number;
+  /** What the reader has got wrong in the open task. */
+  readonly shortfall?: Shortfall;
+  /** How often the reader has changed the cluster in this stop. */
+  readonly moves: number;
 }
 
 /** An object that the stop began with is gone or changed, although no task asks for that. */
@@ -345,7 +349,7 @@ export interface LessonCalls {
   /** Plays the solutions of its open tasks. */
   solve(question: TaskQuestion): null;
   /** How near its goal is; the stop was entered at `since`. */
-  streak(what: { readonly stopData: StopData; readonly since: number }): Streak;
+  streak(what: { readonly stopData: StopData; readonly since: number }): GoalReport;
   /** What each of its tasks asks the reader to add. */
   targets(question: TaskQuestion): Target[];
   /** What the command of its goal's symptom prints now. */
@@ -378,6 +382,15 @@ export interface Streak {
   readonly lacksRest: boolean;
   /** The text of the goal's `unmetIf` that fits. */
   readonly reason?: string;
+  readonly shortfall?: Shortfall;
+  /** The goal's own sentences are not about the `shortfall`. */
+  readonly isAside?: true;
   readonly failure?: FailedAttempt;
   readonly isMet: boolean;
+}
+
+export interface GoalReport extends Streak {
+  readonly moves: number;
+  /** The moves that earn a star, once the goal is met. */
+  readonly par?: number;
 }

@@ -23,6 +23,27 @@ export type FailedAttempt =
   /** `pods` are replaced to bring the fault back, as `namespace/name`. `isShown`: also in the reader's own cluster. */
   | { readonly why: 'relapse'; readonly pods: readonly string[]; readonly isShown?: true };
 
+/** The part of a task or a goal that is not met, in the terms of what the reader's cluster has. */
+export interface Shortfall {
+  readonly why:
+    | 'missing'
+    | 'misnamed'
+    | 'elsewhere'
+    | 'image'
+    | 'replicas'
+    | 'ready'
+    | 'volumes'
+    | 'field'
+    | 'unset'
+    | 'unpulled'
+    | 'unlisted';
+  readonly kind: string;
+  readonly name: string;
+  readonly field?: string;
+  /** The value that is wrong, unless it is too long to quote. */
+  readonly found?: string;
+}
+
 export interface TaskMark {
   readonly isDone: boolean;
   readonly failure?: FailedAttempt;

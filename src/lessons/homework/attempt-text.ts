@@ -1,8 +1,14 @@
 import english from '../../languages/en/attempt.json' with { type: 'json' };
 import { catalogue } from '../../words/catalogue.ts';
-import type { FailedAttempt } from '../format/tasks.ts';
+import type { FailedAttempt, Shortfall } from '../format/tasks.ts';
 
 export const TEXT = catalogue('attempt', english);
+
+export function textOfShortfall({ why, kind, name, field = '', found }: Shortfall): string {
+  if (why === 'replicas' || why === 'ready') return TEXT.shortfalls[why]({ kind, name, count: Number(found) });
+  const quoted = { kind, name, field, found: found ?? '' };
+  return TEXT.shortfalls[why === 'field' && found === undefined ? 'longField' : why](quoted);
+}
 
 export function textOfFailure(failure: FailedAttempt): string {
   if (failure.why === 'broken') return failure.text;

@@ -10,6 +10,7 @@ import type { StopData, Streak } from '../format/calls.ts';
 import { GOAL_SECONDS, type Goal } from '../format/lesson.ts';
 import { breachOf } from './invariants.ts';
 import { lostConditionsOf, relapseOf } from './lasting.ts';
+import { partsIn, shortfallOfGoal } from './shortfalls.ts';
 
 /** How near the goal of a stop is. `start` is the cluster as it was when the stop began. */
 export function streakOf(cluster: SimulatedCluster, { stop, names, files }: StopData, start = cluster): Streak {
@@ -33,8 +34,10 @@ function streakNow(
   const seconds = until === undefined ? secondsAnswered(cluster, countsScripts) : wanted;
   if (seconds === 0 || !watch.holds(until)) return { seconds: 0, lacksRest: false, isMet: false };
   if (!watch.holds(also)) {
-    const reason = unmetIf?.find(({ when }) => watch.holds(when))?.text;
-    return { seconds: 0, lacksRest: true, isMet: false, ...(reason && { reason }) };
+    const fitting = unmetIf?.find(({ when }) => watch.holds(when));
+    // A sentence that answers for a single part cannot be about the wrong one.
+    const exact = partsIn(fitting?.when ?? also) > 1 ? shortfallOfGoal(watch, also) : {};
+    return { seconds: 0, lacksRest: true, isMet: false, ...(fitting && { reason: fitting.text }), ...exact };
   }
   if (until === undefined) return { seconds, lacksRest: false, isMet: seconds >= wanted };
   const isMet = lasts(new Watch(cluster.fork(), start), [until, also ?? []].flat(), wanted);

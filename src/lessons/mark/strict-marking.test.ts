@@ -223,7 +223,7 @@ it('a refused goal gives the reason that fits, if it has one', () => {
     return streakOf(performer.watch.cluster, stopData, start);
   };
   const fewer = streakAfter(...(stopData.stop.goal?.solution ?? []), 'kubectl scale deployment $app --replicas=1');
-  expect(fewer).toMatchObject({ lacksRest: true, reason: expect.stringContaining('all its replicas') });
+  expect(fewer).toMatchObject({ lacksRest: true, isAside: true, shortfall: { why: 'replicas', found: '1' } });
   expect(streakAfter('kubectl set env deployment/$app $variable=other')).toEqual({
     seconds: 0,
     lacksRest: true,

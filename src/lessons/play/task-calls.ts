@@ -7,7 +7,7 @@ import type { History } from '../../runs/history/history.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
-import type { StopData, Streak, TaskQuestion, TaskReport } from '../format/calls.ts';
+import type { GoalReport, StopData, TaskQuestion, TaskReport } from '../format/calls.ts';
 import type { Exercise } from '../format/exercises.ts';
 import { editedIn } from '../format/stop-files.ts';
 import type { FailedAttempt } from '../format/tasks.ts';
@@ -22,9 +22,11 @@ import {
   withFindingsOf,
 } from '../mark/invariants.ts';
 import { relapseOf, showRelapse } from '../mark/lasting.ts';
+import { shortfallOfTask, unpulledImageOf } from '../mark/shortfalls.ts';
 import { markTasks, solveTasks, tickTasks } from '../mark/tasks.ts';
 import { isUnderWay } from '../mark/under-way.ts';
 import { damageIn } from './damage.ts';
+import { movesSince, parOf } from './moves.ts';
 
 /** Going back to the start of a stop is too slow to repeat several times a second. */
 const starts = new WeakMap<SimulatedCluster, SimulatedCluster>();
@@ -68,11 +70,15 @@ function shownRelapse(
   return relapse ?? breachOf(watch, exercise);
 }
 
-export function reportOnGoal(history: History, stopData: StopData, since: number): Streak {
+export function reportOnGoal(history: History, stopData: StopData, since: number): GoalReport {
   const start = startOfAttempt(history, stopData, since);
-  const streak = streakOf(history.cluster, stopData, start);
-  if (streak.failure?.why !== 'relapse') return streak;
-  return { ...streak, failure: shownRelapse(history, start, exercisesOf(stopData)) };
+  const report = { ...streakOf(history.cluster, stopData, start), moves: movesSince(history, start) };
+  if (report.isMet) return { ...report, par: parOf(start, stopData) };
+  if (report.failure?.why === 'relapse')
+    return { ...report, failure: shownRelapse(history, start, exercisesOf(stopData)) };
+  // Finding a fault is the reader's job, but they cannot know that the registry is smaller than a real one.
+  const unpulled = report.lacksRest ? undefined : unpulledImageOf(new Watch(history.cluster, start), stopData);
+  return unpulled?.why === 'unlisted' ? { ...report, shortfall: unpulled } : report;
 }
 
 /** A shorter wait is over before a sentence about it can be read. */
@@ -115,7 +121,10 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(latest?.output ?? '') === undefined;
   const soonMs = READING_MS * (stopData.stop.speed ?? 1);
   const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
-  return { marks, files, latest, damage, underWay };
+  const moves = movesSince(history, start);
+  const isStuck = task && moves > 0 && underWay === undefined;
+  const shortfall = isStuck ? shortfallOfTask(new Watch(cluster, start), task.until, stopData) : undefined;
+  return { marks, files, latest, damage, underWay, shortfall, moves };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

@@ -26,6 +26,8 @@ export interface RanCommand {
   readonly errors: string;
   /** It has only started a script, whose commands follow. */
   readonly isScript?: true;
+  /** It has changed the cluster for good, and not only in order to look at it. */
+  readonly isChange?: true;
 }
 
 /** False only if the line is known to have changed nothing. A request that was refused is not a change. */

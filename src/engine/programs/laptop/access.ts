@@ -10,7 +10,7 @@ import { nodeDiskAt } from '../../os/node/node-files.ts';
 import { accessOfQuestion, accessOfRequest } from '../../os/shell/network.ts';
 import type { Settings, ShellState } from '../../os/shell/state.ts';
 import type { LaptopCall } from './program.ts';
-import { noteAccess } from './ran-lines.ts';
+import { noteAccess, noteChange, ranLinesOf, startsProbe } from './ran-lines.ts';
 import type { Process } from './state.ts';
 import type { LaptopStep } from './step.ts';
 
@@ -21,9 +21,18 @@ export function notingFiles<Result>(step: LaptopStep, shell: string, work: () =>
   const host = step.laptop.shells.get(shell)?.host;
   const disk = (host === undefined ? undefined : nodeDiskAt(step.env, host)?.files) ?? step.laptop.files;
   const before = disk.changes;
+  const endedBefore = host === undefined ? 0 : endedIn(step, shell);
   const result = work();
-  if (disk.changes !== before) noteAccess(step, shell, writing(host === undefined ? 'laptop' : 'machines'));
+  if (disk.changes === before) return result;
+  noteAccess(step, shell, writing(host === undefined ? 'laptop' : 'machines'));
+  if (host !== undefined) noteChange(step.laptop, shell, endedIn(step, shell) !== endedBefore);
   return result;
+}
+
+/** A shell goes on to its next command before anybody looks at the disk, so a change may be that of the one before. */
+function endedIn({ laptop }: LaptopStep, shell: string): number {
+  const { commands = [] } = ranLinesOf(laptop, laptop.shells.get(shell)?.terminal ?? shell).at(-1) ?? {};
+  return commands.filter((one) => one.shell === shell && one.status !== undefined).length;
 }
 
 /** Notes whether the next command at a terminal will find other variables, functions or another directory. */
@@ -41,6 +50,7 @@ function settingsOf(state: ShellState): Omit<Settings, 'children'> {
 export function noteCall(step: LaptopStep, { shell, ask }: Process): void {
   const access = accessOfCall(ask);
   if (access) noteAccess(step, shell, access, Number(opensCommand(ask)));
+  if (access?.writes.includes('machines')) noteChange(step.laptop, shell);
 }
 
 /** Unlike `attach`, `exec` starts a command of its own, which says at its end what it has done. */
@@ -95,7 +105,9 @@ function accessOfQuery(query: MachineQuery): Access | undefined {
 /** A request whose answer is lost, or is an error of the server, may have been stored all the same. */
 export function noteAnswer(step: LaptopStep, { shell, ask }: Process, { status, error }: Answer): void {
   const isRefused = error === 'refused' || (status >= 400 && status < 500);
-  if (ask.ask === 'request' && !isRead(ask.call) && !isRefused) noteAccess(step, shell, writing('objects'));
+  if (ask.ask !== 'request' || isRead(ask.call) || isRefused) return;
+  noteAccess(step, shell, writing('objects'));
+  if (error === undefined && !startsProbe(step.laptop, shell)) noteChange(step.laptop, shell);
 }
 
 /** A tool on a node, and a command in a container, say with their result what they have done. */
@@ -103,8 +115,13 @@ export function noteEndOfStream(step: LaptopStep, id: string, body: Body): void 
   const stream = step.laptop.streams.get(id);
   const shell = step.laptop.processes.get(stream?.process ?? '')?.shell;
   if (shell === undefined) return;
-  if (body.type === 'machineResponse' && body.forDisplay) noteAccess(step, shell, body.forDisplay);
+  if (body.type === 'machineResponse' && body.forDisplay) noteResult(step, shell, body.forDisplay);
   if (body.type !== 'apiResponse' || stream?.forDisplay !== 'session') return;
   const { forDisplay = NO_ACCESS }: { forDisplay?: Access } = Object(body.body);
-  noteAccess(step, shell, forDisplay, -1);
+  noteResult(step, shell, forDisplay, -1);
+}
+
+function noteResult(step: LaptopStep, shell: string, access: Access, sessions = 0): void {
+  noteAccess(step, shell, access, sessions);
+  if (access.writes.some((place) => /^(objects|etcd|machines|containers)$/.test(place))) noteChange(step.laptop, shell);
 }

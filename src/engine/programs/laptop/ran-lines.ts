@@ -57,6 +57,29 @@ export function noteAccess({ laptop, env }: LaptopStep, shell: string, access: A
   );
 }
 
+/** Counts the command that a shell is running, or with `hasEnded` its last finished one, as a change of the cluster. */
+export function noteChange(laptop: Laptop, shell: string, hasEnded = false): void {
+  const terminal = laptop.shells.get(shell)?.terminal ?? shell;
+  const lines = ranLinesOf(laptop, terminal);
+  const start = lineOfShell(laptop, shell);
+  const line = lines.findLast(({ outputFrom }) => outputFrom === start);
+  const own = line?.commands.findLastIndex((one) => one.shell === shell && (!hasEnded || one.status !== undefined));
+  const index = own === undefined || own < 0 ? -1 : own;
+  const command = line?.commands.at(index);
+  if (line === undefined || command === undefined || command.isChange) return;
+  const commands = line.commands.with(index, { ...command, isChange: true });
+  keep(laptop, terminal, lines.with(lines.indexOf(line), { ...line, commands }));
+  laptop.forDisplay = { ...laptop.forDisplay, changes: (laptop.forDisplay?.changes ?? 0) + 1 };
+}
+
+/** Whether the command that a shell is running starts a container only to look around in it. */
+export function startsProbe(laptop: Laptop, shell: string): boolean {
+  const { commands = [] } = ranLinesOf(laptop, laptop.shells.get(shell)?.terminal ?? shell).at(-1) ?? {};
+  const { argv = [] } = commands.findLast((one) => one.shell === shell) ?? {};
+  const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
+  return words[1] === 'debug' || (words.includes('run') && words.some((word) => /^--rm(=true)?$/.test(word)));
+}
+
 /** A command belongs to the line during which it began, even if it is a job that outlasts that line. */
 export function noteCommands(
   laptop: Laptop,

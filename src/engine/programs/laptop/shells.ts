@@ -42,9 +42,12 @@ export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void 
   if (shell === undefined) return;
   const events: CommandEvent[] = [];
   const resumed = answer?.for === 'line' ? sized(step, shell) : shell.state;
-  const { state, wait, lines } = notingFiles(step, id, () => runShell(resumed, worldOf(step, id, events), answer));
+  const { state, wait, lines } = notingFiles(step, id, () => {
+    const result = runShell(resumed, worldOf(step, id, events), answer);
+    noteCommands(laptop, shell.terminal, id, env.now, events);
+    return result;
+  });
   if (id === shell.terminal) noteSettings(step, id, resumed, state);
-  noteCommands(laptop, shell.terminal, id, env.now, events);
   if (shell.host !== undefined) effects.push(...reportChanges(nodeDiskAt(env, shell.host)?.files, shell.host));
   const text = lines.map((line) => `${line}\n`).join('') + state.partial;
   const said = shell.owner === undefined ? '' : shell.said + text;

@@ -30,6 +30,8 @@ export interface Laptop {
     readonly lines?: Readonly<Record<string, readonly RanLine[]>>;
     /** When a command last changed more than its own shell, or may have. */
     readonly wroteAt?: number;
+    /** How many commands have had `isChange`, also in lines that are no longer kept. */
+    readonly changes?: number;
   };
 }
 

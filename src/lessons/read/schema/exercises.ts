@@ -161,7 +161,9 @@ export const GOAL = fields(
     ),
     also: conditions('What has to hold as well, to rule out shortcuts.'),
     ...MARKED,
-    unmet: sentence('Shown while the goal is met except for "also".'),
+    unmet: sentence(
+      'Shown while the goal is met except for "also". If that has several parts, Orrery adds which one fails. If the reader has broken the app’s image, replicas or volumes, it says only that.',
+    ),
     unmetIf: list(
       'The first of these that fits is shown in place of "unmet".',
       fields(

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
+import type { Streak } from '../../../lessons/format/calls.ts';
 import { isWithheld } from '../../../lessons/format/homework.ts';
 import { GOAL_SECONDS, type Goal as Wanted } from '../../../lessons/format/lesson.ts';
-import type { FailedAttempt } from '../../../lessons/format/tasks.ts';
+import { textOfShortfall } from '../../../lessons/homework/attempt-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Prose } from '../../kit/Prose.tsx';
 import { call } from '../../session/calls.ts';
@@ -9,7 +10,6 @@ import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
 import { FailureNotice } from './FailureNotice.tsx';
 import styles from './lesson.module.css';
-import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';
 import { report } from './runner.ts';
 import { Said } from './Said.tsx';
@@ -22,45 +22,38 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const session = useSession();
   const since = useLesson(({ visits, index, isBusy, isHeld }) => (isBusy || isHeld ? undefined : visits[index]?.at));
   const isMet = useLesson(({ phase }) => phase === 'reached');
+  const moves = useLesson((state) => state.moves);
   // Runs that earlier versions saved do not say how many moves were made.
-  const moves = useLesson((state) => state.moves) ?? (since === undefined ? 0 : movesOf(session.mirror.record, since));
+  const isOver = isMet && moves !== undefined;
   const now = useNow(500);
   const visits = useLesson((state) => state.visits);
-  const [measured, setMeasured] = useState(0);
+  const [measured, setMeasured] = useState<Streak>();
   // A condition is met all at once, and requests second by second.
   const segments = goal.until === undefined ? (goal.seconds ?? GOAL_SECONDS) : 1;
-  const streak = isMet ? segments : measured;
-  const [lacksRest, setLacksRest] = useState(false);
-  const [reason, setReason] = useState<string>();
-  const [failure, setFailure] = useState<FailedAttempt>();
+  const streak = isMet ? segments : (measured?.seconds ?? 0);
+  const objections = measured ? objectionsTo(goal, measured) : [];
   useEffect(() => {
     if (since === undefined) return;
-    setFailure(undefined);
+    setMeasured(undefined);
     const { speed } = session.playback.getState();
     session.source.speed(1);
     session.source.play();
     return () => session.source.speed(speed);
   }, [session, since]);
   useEffect(() => {
-    if (since === undefined || now < since || isMet) return;
+    if (since === undefined || now < since || isOver) return;
     const { index } = lessonStore(session).getState();
     call(session, 'lessons', 'streak', { stopData: stopDataNow(session), since }).then(
-      ({ seconds, lacksRest, reason, isMet, failure }) => {
+      ({ moves, par, ...streak }) => {
         const latest = lessonStore(session).getState();
         // New visits ask again by themselves, even while the clock is paused.
         if (latest.visits !== visits || latest.index !== index) return;
-        setMeasured(seconds);
-        setLacksRest(lacksRest);
-        setReason(reason);
-        setFailure(failure);
-        lessonStore(session).setState({
-          moves: movesOf(session.mirror.record, since),
-          ...(isMet && { phase: 'reached' }),
-        });
+        setMeasured(streak);
+        lessonStore(session).setState({ moves, par, ...(streak.isMet && { phase: 'reached' }) });
       },
       (error) => report(session, error),
     );
-  }, [session, now, since, isMet, visits]);
+  }, [session, now, since, isOver, visits]);
   return (
     <div className={styles.goal}>
       <span>
@@ -82,16 +75,22 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
         </span>
       )}
       <span className={styles.moves}>
-        <b>{TEXT.goal.moves(moves)}</b> · {TEXT.goal.free}
+        <b>{TEXT.goal.moves(moves ?? 0)}</b> · {TEXT.goal.free}
       </span>
-      <FailureNotice failure={failure} />
-      {lacksRest && (
+      <FailureNotice failure={measured?.failure} />
+      {objections.length > 0 && (
         <p role="alert" className={styles.unmet}>
-          <Prose text={reason ?? goal.unmet ?? TEXT.goal.unmet} />
+          <Prose text={objections.join(' ')} />
         </p>
       )}
     </div>
   );
+}
+
+/** Whole sentences: the goal's own, and the part that is not met. */
+function objectionsTo({ unmet }: Wanted, { lacksRest, reason, shortfall, isAside }: Streak): string[] {
+  const own = isAside ? undefined : (reason ?? unmet);
+  return [...(lacksRest ? [own ?? TEXT.goal.unmet] : []), ...(shortfall ? [textOfShortfall(shortfall)] : [])];
 }
 
 /** Three hints, of which one is open at a time. The last shows the solution. */

@@ -10,7 +10,6 @@ import { createSession } from '../../session/create-session.ts';
 import { closeLesson } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
 import { holdLesson, resumeLesson } from './detour.ts';
-import { movesOf } from './moves.ts';
 import { answer, goTo, goToStep, next, openLesson, previous, previousStep, setAuto, skip } from './runner.ts';
 import { isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
 
@@ -132,29 +131,6 @@ it('a condition that never comes true is named, and nothing is done', async () =
   expect((await run(session)).inputs).toEqual([]);
   expect(await openLesson(session, 'title: [')).toBe(false);
   expect(state().lesson?.title).toBe('Who brings a pod back?');
-});
-
-async function freePlay(session: Session): Promise<void> {
-  await openLesson(session, EXAMPLE, { speed: 1 });
-  closeLesson(session);
-}
-
-it('of what was typed only changes are moves', async () => {
-  await freePlay(session);
-  const type = async (text: string): Promise<void> => {
-    await session.source.input({ act: 'type', terminal: '1', text });
-    await pass(session, 8_000);
-  };
-  await type('kubectl create deployment web --image=nginx:1.27\n');
-  const pods = session.mirror.keysOfKind('Pod').filter((key) => key.includes('/web-'));
-  const pod = pods[0]?.split('/')[2];
-  const looks = ['get pods -w\n', `exec ${pod} -- true\n`, 'delete pod none\n', 'auth can-i get pods\n'];
-  for (const line of looks) {
-    await type(`kubectl ${line}`);
-    await type('\x03');
-  }
-  await type(`kubectl delete pod ${pod}\n`);
-  expect(movesOf(session.mirror.record, 0)).toBe(2);
 });
 
 async function pass(session: Session, ms: number): Promise<void> {

@@ -30,7 +30,7 @@ const isDetour = (detour: Detour): boolean =>
 
 const isPlace = (place: LessonPlace): boolean =>
   has(place, { index: 'number', phase: 'string', answers: 'object' }) &&
-  Number.isInteger(place.moves ?? 0) &&
+  [place.moves ?? 0, place.par ?? 0].every(Number.isInteger) &&
   (place.attempt === undefined ||
     (has(place.attempt, { startedAt: 'number' }) && Array.isArray(place.attempt.flagged))) &&
   Array.isArray(place.visits) &&

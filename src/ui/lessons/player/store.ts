@@ -29,8 +29,10 @@ export interface LessonPlace {
   readonly visits: readonly Visit[];
   /** Of the stop's control, once it was touched. */
   readonly value?: number;
-  /** Commands that have changed something, where there is a goal. */
+  /** Commands and clicks that have changed the cluster, where there is a goal. */
   readonly moves?: number;
+  /** The moves that earn a star, once the goal is met. */
+  readonly par?: number;
   /** The reader has opened the goal's solution. */
   readonly sawSolution?: boolean;
   /** Where there is an exam. */
@@ -162,6 +164,7 @@ export const placeOf = ({
   visits,
   value,
   moves,
+  par,
   sawSolution,
   attempt,
 }: LessonState): LessonPlace => ({
@@ -174,6 +177,7 @@ export const placeOf = ({
   visits,
   value,
   moves,
+  par,
   sawSolution,
   attempt,
 });

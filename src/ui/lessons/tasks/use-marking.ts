@@ -18,9 +18,10 @@ import { untilShown } from './until-shown.ts';
 
 /** The reader's last command in the present stop, what has been damaged in it, and which task only needs time. */
 export const latestStore = perSession(() =>
-  createImmerStore<Partial<LatestCommand> & Pick<TaskReport, 'damage' | 'underWay'> & { readonly typedAt?: object }>(
-    {},
-  ),
+  createImmerStore<
+    Partial<LatestCommand> &
+      Pick<TaskReport, 'damage' | 'underWay' | 'shortfall'> & { readonly moves?: number; readonly typedAt?: object }
+  >({}),
 );
 
 /** Whether the reader has entered a command that the latest report does not know yet. */
@@ -62,7 +63,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
   const asked = lessonStore(session).getState();
   try {
     const { current: terminal, typedAt } = terminalsStore(session).getState();
-    const { marks, files, latest, damage, underWay } = await call(session, 'lessons', 'mark', {
+    const { marks, files, latest, damage, underWay, shortfall, moves } = await call(session, 'lessons', 'mark', {
       ...taskQuestionOf(asked),
       passMs,
       terminal,
@@ -78,6 +79,8 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
       output: latest?.output,
       typedAt,
       damage,
+      moves,
+      shortfall: marks[open]?.isDone ? undefined : shortfall,
       // What was said about the task stays until its tick is shown.
       ...(!marks[open]?.isDone && { underWay }),
     });

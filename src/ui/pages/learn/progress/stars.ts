@@ -12,8 +12,8 @@ export function featsOf({ question, tasks, goal, cook }: Stop): Feat[] {
   return [...(question ? (['predicted'] as const) : []), ...(tasks ? (['solved'] as const) : [])];
 }
 
-/** The moves that a challenge's own solution needs at most. */
-export const parOf = ({ solution }: Goal): number => solution.length;
+/** The moves that earn a star. A place that an earlier version has saved does not have them. */
+export const parOf = ({ solution }: Goal, par?: number): number => par ?? solution.length;
 
 /** The name under which progress keeps a star. */
 export const starId = (index: number, feat: Feat): string => `${index}/${feat}`;
@@ -22,7 +22,7 @@ export const starsOf = ({ stops }: Lesson): string[] =>
   stops.flatMap((stop, i) => featsOf(stop).map((feat) => starId(i, feat)));
 
 /** What the present stop has earned. Before its end a star would give away whether the prediction is right. */
-export function earnedIn({ lesson, index, phase, answers, visits, moves = 0, sawSolution }: LessonState): Feat[] {
+export function earnedIn({ lesson, index, phase, answers, visits, moves = 0, par, sawSolution }: LessonState): Feat[] {
   const stop = lesson?.stops[index];
   const visit = visits[index];
   if (stop === undefined || visit === undefined || phase !== 'reached' || visit.isSkipped) return [];
@@ -33,7 +33,7 @@ export function earnedIn({ lesson, index, phase, answers, visits, moves = 0, saw
     reasoned: solved,
     fixed: true,
     unaided: !sawSolution,
-    par: !sawSolution && stop.goal !== undefined && moves <= parOf(stop.goal),
+    par: !sawSolution && stop.goal !== undefined && moves <= parOf(stop.goal, par),
   };
   return featsOf(stop).filter((feat) => isEarned[feat]);
 }

@@ -69,19 +69,20 @@ export function FinalScore({ lesson }: { readonly lesson: Lesson }): ReactNode {
 /** The praise for a solved step takes turns among this many. */
 const PRAISES = 4;
 
-function nameOf(feat: Feat, { goal, question }: Stop, index = 0): string {
+function nameOf(feat: Feat, { goal, question }: Stop, index: number, par?: number): string {
   if (feat === 'solved') return question ? TEXT.foundOut : TEXT.solved(index % PRAISES);
-  return feat === 'par' ? TEXT.par(goal ? parOf(goal) : 0) : TEXT.feats[feat];
+  return feat === 'par' ? TEXT.par(goal ? parOf(goal, par) : 0) : TEXT.feats[feat];
 }
 
 /** The stars of a challenge: what there is to aim for, and then which of them were earned. */
 export function Aims({ stop }: { readonly stop: Stop }): ReactNode {
-  const earned = earnedIn(useLesson((all) => all));
+  const state = useLesson((all) => all);
+  const earned = earnedIn(state);
   return (
     <p className={styles.aims}>
       {featsOf(stop).map((feat, i) => (
         <span key={feat}>
-          <Star isEarned={earned.includes(feat)} turn={i} /> {nameOf(feat, stop)}
+          <Star isEarned={earned.includes(feat)} turn={i} /> {nameOf(feat, stop, 0, state.par)}
           {earned.includes(feat) && <span className="visually-hidden">{TEXT.earned}</span>}
         </span>
       ))}

@@ -39,7 +39,10 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
   const isMap = useView(({ address }) => !address.startsWith('idea/'));
   const health = useTrouble();
   const pods = session.mirror.keysOfKind('Pod');
-  const { text: advice, error, isReply } = adviceOn(task, mark, latest, drafts, isUnderWay, pods);
+  // What the task before this one has left is not a mistake.
+  const [earlierMoves] = useState(latest.moves);
+  const shortfall = isHomework || latest.moves === earlierMoves ? undefined : latest.shortfall;
+  const { text: advice, error, isReply } = adviceOn(task, mark, { ...latest, shortfall }, drafts, isUnderWay, pods);
   const isOutdated = useIsRunning() && (isReply || error !== undefined);
   // The task before this one may have asked for that error.
   const [inherited] = useState(latest.output);
@@ -51,7 +54,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
     <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'}>
       <Said text={text} />
       {error && <samp>{error}</samp>}
-      {!isHomework && task.hints?.some((hint) => hint.rewind && hint.text === text) && <StartAgain />}
+      {!isHomework && task.hints?.some((hint) => hint.rewind && text.endsWith(hint.text)) && <StartAgain />}
     </div>
   );
 }

@@ -1,7 +1,8 @@
 import type { Damage, LatestCommand } from '../../../../lessons/format/calls.ts';
 import type { Task } from '../../../../lessons/format/lesson.ts';
-import type { TaskMark } from '../../../../lessons/format/tasks.ts';
-import type { Conditions } from '../../../../model/steps/conditions.ts';
+import type { Shortfall, TaskMark } from '../../../../lessons/format/tasks.ts';
+import { textOfShortfall } from '../../../../lessons/homework/attempt-text.ts';
+import { type Conditions, leavesOf, pathsIn } from '../../../../model/steps/conditions.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { habitOf, slipOf } from '../../../features/coach/commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
@@ -23,6 +24,24 @@ function isProgress({ until }: Task, when: Conditions = []): boolean {
   return waysIn(when).some((way) => waysIn(until).includes(way));
 }
 
+/** A hint that looks only at the consequences of a shortfall may blame something else, so it gives way. */
+function objectionOf(shortfall: Shortfall, hint?: { readonly when?: Conditions; readonly text: string }): string {
+  if (hint === undefined || !isAbout(shortfall, hint.when)) return textOfShortfall(shortfall);
+  // No hint knows that an image cannot be pulled.
+  return isUnpulled(shortfall) ? `${textOfShortfall(shortfall)} ${hint.text}` : hint.text;
+}
+
+const isUnpulled = ({ why }: Shortfall): boolean => why === 'unpulled' || why === 'unlisted';
+
+function isAbout(shortfall: Shortfall, when: Conditions = []): boolean {
+  const { why, kind, field } = shortfall;
+  const leaves = leavesOf(when);
+  if (why === 'misnamed' || why === 'elsewhere')
+    return leaves.some(({ pods, objects }) => (pods ? 'Pod' : objects?.split('/')[0]) === kind);
+  const word = field?.split('.').at(-1) ?? (isUnpulled(shortfall) ? 'image' : why);
+  return leaves.some(({ where }) => pathsIn(where).some((path) => path.includes(word)));
+}
+
 /** The lesson's own words about an object that is gone, if the hint that applies names it. */
 export function answerToLoss({ kind, name, isGone }: Damage, task?: Task, mark?: TaskMark): string | undefined {
   const { when = [], text } = task?.hints?.[mark?.hint ?? -1] ?? {};
@@ -41,7 +60,7 @@ function missingEventsOf({ solution = [] }: Task, line: string, output: string):
 export function adviceOn(
   task: Task,
   mark: TaskMark | undefined,
-  { line = '', output = '' }: Partial<LatestCommand>,
+  { line = '', output = '', shortfall }: Partial<LatestCommand> & { readonly shortfall?: Shortfall },
   drafts: Readonly<Record<string, Draft | undefined>>,
   isUnderWay = false,
   pods: readonly string[] = [],
@@ -69,5 +88,6 @@ export function adviceOn(
   if (error && !ofFile && !isAboutCommand && isProgress(task, hint?.when))
     return /^(curl|wget):/.test(error) ? { text: STEP.tooEarly } : { text: mistake, error };
   const waiting = !error && isUnderWay ? TEXT.underWay : undefined;
+  if (shortfall && !error && !isAboutCommand) return { text: objectionOf(shortfall, hint) };
   return { text: ofFile || (hint?.text ?? mistake ?? waiting), error };
 }
