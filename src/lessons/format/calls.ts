@@ -391,6 +391,6 @@ export interface Streak {
 
 export interface GoalReport extends Streak {
   readonly moves: number;
-  /** The moves that earn a star, once the goal is met. */
-  readonly par?: number;
+  /** The moves that earn a star. */
+  readonly par: number;
 }

@@ -33,7 +33,7 @@ function played(...actions: (string | Act | Act[])[]): History {
 
 const movesOf = (...actions: Parameters<typeof played>): number => movesSince(played(...actions), start);
 
-it.each([
+it.each<[number, ...string[]]>([
   [0, 'kubectl get pods', 'kubectl auth can-i get pods', 'kubectl exec web -- cat /etc/hostname'],
   [0, 'kubectl delete pod none', 'kubectl delete pod web --dry-run=server', 'echo a > file; export A=1'],
   [0, 'kubectl exec -it web -- sh', 'ls', 'exit', 'ssh kind-worker', 'systemctl status kubelet | cat', 'exit'],

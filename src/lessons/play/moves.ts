@@ -47,6 +47,8 @@ export function movesSince({ entered, pending, cluster }: History, start: Simula
 /** The moves that earn a star: one for each step of the goal's solution, or more if a step has several commands. */
 export function parOf(start: SimulatedCluster, { stop, files, names }: StopData): number {
   const solution = filled(stop.goal?.solution ?? [], names);
+  // Playing the solution takes time, and may load parts of the engine.
+  if (!solution.some((step) => typeof step === 'string' && /[;&\n]/.test(step.trim()))) return solution.length;
   const performer = performerInCopy(start, start, filled(files, names));
   performer.keepsFiles = true;
   try {

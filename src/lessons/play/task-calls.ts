@@ -26,6 +26,7 @@ import { shortfallOfTask, unpulledImageOf } from '../mark/shortfalls.ts';
 import { markTasks, solveTasks, tickTasks } from '../mark/tasks.ts';
 import { isUnderWay } from '../mark/under-way.ts';
 import { damageIn } from './damage.ts';
+import { latest } from './latest.ts';
 import { movesSince, parOf } from './moves.ts';
 
 /** Going back to the start of a stop is too slow to repeat several times a second. */
@@ -70,10 +71,13 @@ function shownRelapse(
   return relapse ?? breachOf(watch, exercise);
 }
 
+const keptPar = latest<number>();
+
 export function reportOnGoal(history: History, stopData: StopData, since: number): GoalReport {
   const start = startOfAttempt(history, stopData, since);
-  const report = { ...streakOf(history.cluster, stopData, start), moves: movesSince(history, start) };
-  if (report.isMet) return { ...report, par: parOf(start, stopData) };
+  const par = keptPar(history, [since, stopData], () => parOf(start, stopData));
+  const report = { ...streakOf(history.cluster, stopData, start), moves: movesSince(history, start), par };
+  if (report.isMet) return report;
   if (report.failure?.why === 'relapse')
     return { ...report, failure: shownRelapse(history, start, exercisesOf(stopData)) };
   // Finding a fault is the reader's job, but they cannot know that the registry is smaller than a real one.
@@ -107,7 +111,7 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
     original: start.laptopFile(name) ?? '',
   }));
   const typed = commandsSince(cluster, terminalLengths(start), true).find((one) => one.terminal === terminal);
-  const latest = typed?.line
+  const command = typed?.line
     ? { line: typed.line, output: typed.output.replace(PROMPT, '').slice(0, MOST_OUTPUT).trim() }
     : undefined;
   const originals = files.map(({ original }) => original);
@@ -118,13 +122,13 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
     marks = marks.with(open, { isDone: false, failure: shownRelapse(history, start, tasks, open) });
   const task = marks.some(({ failure }) => failure) ? undefined : tasks[open];
   // A hint or the answer to an error takes the place of the forecast, and should not have to wait for it.
-  const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(latest?.output ?? '') === undefined;
+  const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(command?.output ?? '') === undefined;
   const soonMs = READING_MS * (stopData.stop.speed ?? 1);
   const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
   const moves = movesSince(history, start);
   const isStuck = task && moves > 0 && underWay === undefined;
   const shortfall = isStuck ? shortfallOfTask(new Watch(cluster, start), task.until, stopData) : undefined;
-  return { marks, files, latest, damage, underWay, shortfall, moves };
+  return { marks, files, latest: command, damage, underWay, shortfall, moves };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

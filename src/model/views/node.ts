@@ -16,6 +16,8 @@ export interface SystemView {
 
 export interface ContainerdView {
   readonly images: readonly string[];
+  /** Those of the images that Orrery does not know, and only assumes to exist. */
+  readonly assumedImages?: readonly string[];
   readonly sandboxes: number;
   readonly containers: number;
   readonly running: number;

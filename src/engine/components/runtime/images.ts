@@ -85,8 +85,7 @@ function noRepository(reference: ImageReference): PullError {
 /** Whether only `knownImagesOnly` keeps an image from being pulled. It may well exist in a real registry. */
 export function needsOpenRegistry(text: string): boolean {
   const parsed = parseImageReference(text);
-  if (!parsed.ok || pullError(parsed.reference)) return false;
-  return pullError(parsed.reference, { knownImagesOnly: true }) !== undefined;
+  return parsed.ok && !isKnownRepository(imageNamed(text)) && pullError(parsed.reference) === undefined;
 }
 
 export function notFound(reference: ImageReference): PullError {

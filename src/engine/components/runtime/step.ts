@@ -12,6 +12,7 @@ import {
   timer,
 } from '../../kernel/types.ts';
 import type { RuntimeFault } from '../../os/cri/faults.ts';
+import { givenImage } from '../../os/cri/image-description.ts';
 import { isAdministered, reportChanges } from '../../os/node/administration.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { configureProxy } from './add-ons.ts';
@@ -32,6 +33,7 @@ import { flushDisks, takeDiskMessage } from './disks.ts';
 import { execSync, execTimeout, noteToolAccess, resumeExec } from './exec.ts';
 import { takeHeldMemory } from './held-memory.ts';
 import { parseImageReference } from './image-reference.ts';
+import { needsOpenRegistry } from './images.ts';
 import { answerKubelet } from './kubelet-requests.ts';
 import { machineAnswered } from './machine-calls.ts';
 import { housekeeping, leakLater, listPodStats, watchMemory } from './memory.ts';
@@ -309,8 +311,11 @@ function fullName(image: string): string {
 /** What the inspector shows. */
 export function view(state: ContainerdState): ContainerdView {
   const running = state.containers.keysBy('running', 'yes').size;
+  const images = [...state.images.keys()].slice(0, VIEW_MAX);
+  const assumedImages = images.filter((name) => needsOpenRegistry(name) && !givenImage(state.config, name));
   return {
-    images: [...state.images.keys()].slice(0, VIEW_MAX),
+    images,
+    ...(assumedImages.length > 0 && { assumedImages }),
     sandboxes: state.sandboxes.size,
     containers: state.containers.size,
     running,

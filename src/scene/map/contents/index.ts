@@ -14,6 +14,7 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { AGENTS, type Parts } from '../parts.ts';
 import type { Tiling } from '../tiling.ts';
+import { assumedImageNotesOf } from './assumed-images.ts';
 import { inBands } from './bands.ts';
 import { type Bar, barsOf, hasRules } from './bars.ts';
 import { type Chip, chipsOf, otherObjects, shelfOf } from './chips.ts';
@@ -87,6 +88,8 @@ export interface ShownRow extends Row {
   readonly opened?: readonly ShownPod[];
   readonly bars: readonly Bar[];
   readonly notes: readonly Note[];
+  /** It is shown only while there is nothing else to say. */
+  readonly aside?: Note;
   readonly chips: readonly Chip[];
   readonly isSelected: boolean;
   /** The story's sentence is about it. */
@@ -153,6 +156,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const services = servicesByImportance(state, users, [selected, named], [selectedRows, namedRows, rows]);
   const others = parts.has('objects') ? otherObjects(state, all, entrances).filter((one) => shows(keyIn(one))) : [];
   const waits = new Waits(sheet);
+  const asides = assumedImageNotesOf(sheet, rows);
   const shownRows = rows.map((row): ShownRow => {
     const bars = barsOf(state, row, rows, services).filter(
       ({ key }) => parts.has('services') || way?.services.includes(key),
@@ -172,6 +176,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       bars,
       shown,
       notes: parts.has('causes') ? notesOf(sheet, row, allCalls) : [],
+      aside: asides.get(row),
       chips: chipsOf(state, wanted, row, others, ownEntrances),
       isSelected: selectedRows.includes(row),
       isNamed,

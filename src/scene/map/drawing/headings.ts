@@ -239,7 +239,10 @@ function wordsOf(
   const isCramped = cells.get(row.id)?.some(({ items }) => items.some(({ caption }) => (caption?.width ?? 0) < needed));
   const isUnsaid = failing !== undefined && isCramped && needed <= room;
   const caveat = hasRecords || saysWanted || usual.colour !== SOFT ? undefined : caveatOf(sheet.state, row.shown);
-  return { status: usual, note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : caveat) };
+  return {
+    status: usual,
+    note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : caveat) ?? row.aside,
+  };
 }
 
 function closeUpOf({ id, type, object, apps }: PlacedRow): string | undefined {

@@ -31,7 +31,7 @@ export interface LessonPlace {
   readonly value?: number;
   /** Commands and clicks that have changed the cluster, where there is a goal. */
   readonly moves?: number;
-  /** The moves that earn a star, once the goal is met. */
+  /** The moves that earn a star. */
   readonly par?: number;
   /** The reader has opened the goal's solution. */
   readonly sawSolution?: boolean;

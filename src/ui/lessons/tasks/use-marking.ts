@@ -20,7 +20,10 @@ import { untilShown } from './until-shown.ts';
 export const latestStore = perSession(() =>
   createImmerStore<
     Partial<LatestCommand> &
-      Pick<TaskReport, 'damage' | 'underWay' | 'shortfall'> & { readonly moves?: number; readonly typedAt?: object }
+      Pick<TaskReport, 'damage' | 'underWay' | 'shortfall'> & {
+        readonly movesAtTick?: number;
+        readonly typedAt?: object;
+      }
   >({}),
 );
 
@@ -74,13 +77,15 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
       return;
     takeFiles(session, files);
     const open = openTaskOf(asked);
+    // What the task before this one has left behind is not a mistake.
+    const isOwn = !marks[open]?.isDone && (open === 0 || moves !== latestStore(session).getState().movesAtTick);
     latestStore(session).setState({
       line: latest?.line,
       output: latest?.output,
       typedAt,
       damage,
-      moves,
-      shortfall: marks[open]?.isDone ? undefined : shortfall,
+      shortfall: isOwn && !asked.isHomework ? shortfall : undefined,
+      ...(marks[open]?.isDone && { movesAtTick: moves }),
       // What was said about the task stays until its tick is shown.
       ...(!marks[open]?.isDone && { underWay }),
     });

@@ -39,10 +39,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
   const isMap = useView(({ address }) => !address.startsWith('idea/'));
   const health = useTrouble();
   const pods = session.mirror.keysOfKind('Pod');
-  // What the task before this one has left is not a mistake.
-  const [earlierMoves] = useState(latest.moves);
-  const shortfall = isHomework || latest.moves === earlierMoves ? undefined : latest.shortfall;
-  const { text: advice, error, isReply } = adviceOn(task, mark, { ...latest, shortfall }, drafts, isUnderWay, pods);
+  const { text: advice, error, isReply } = adviceOn(task, mark, latest, drafts, isUnderWay, pods);
   const isOutdated = useIsRunning() && (isReply || error !== undefined);
   // The task before this one may have asked for that error.
   const [inherited] = useState(latest.output);
