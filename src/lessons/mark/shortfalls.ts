@@ -14,7 +14,7 @@ import { hasFields, isWithin, valuesAt } from '../../runs/steps/fields.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
 import type { StopData } from '../format/calls.ts';
 import { fieldWordsOf } from '../format/field-words.ts';
-import type { Shortfall } from '../format/tasks.ts';
+import { type Shortfall, solutionLines } from '../format/tasks.ts';
 
 /** An unmet part of a condition. */
 interface Part {
@@ -40,7 +40,13 @@ export const partsIn = (conditions: Conditions = []): number =>
 
 /** For a goal's `also`. With `isAside`, the goal's own sentence would be about something else. */
 export function shortfallOfGoal(watch: Watch, also: Conditions = []): { shortfall?: Shortfall; isAside?: true } {
-  const parts = unmetParts(watch, also, JSON.stringify(also));
+  const parts = unmetParts(
+    watch,
+    also,
+    leavesOf(also)
+      .map(({ objects, pods }) => objects ?? pods)
+      .join(' '),
+  );
   const isBasic = ({ why }: Shortfall): boolean => why === 'missing' || BASICS.some(([name]) => name === why);
   const aside =
     parts.find(({ shortfall, isLost }) => isLost && isBasic(shortfall)) ??
@@ -81,8 +87,11 @@ export function unpulledImageOf({ cluster, start }: Watch, stopData: StopData): 
 
 const createdAt = ({ metadata }: KubernetesObject): number => Date.parse(metadata.creationTimestamp ?? '');
 
-const textOf = ({ stop, files, names }: StopData): string =>
-  JSON.stringify(filled([stop, files], names)).replaceAll('\\n', ' ');
+/** The commands and manifests of a stop. */
+function textOf({ stop: { prepare = [], tasks = [], goal }, files, names }: StopData): string {
+  const steps = [...prepare, ...tasks.flatMap(({ solution }) => solution), ...(goal?.solution ?? [])];
+  return filled([...solutionLines(steps), ...Object.values(files)], names).join('\n');
+}
 
 const mentions = (text: string, word: string): boolean =>
   new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w:-]|\\.\\w)`).test(text);
