@@ -36,8 +36,8 @@ interface Moment {
 }
 
 interface Seen {
-  /** The keys of the objects that are drawn, and of their owners. */
-  readonly keys: readonly string[];
+  /** The same for the objects that are drawn, and for their owners. */
+  readonly objects: ReadonlyMap<string, string>;
   readonly look: string;
 }
 
@@ -74,7 +74,7 @@ export class SubjectCheck implements Observer {
       const shown = { cluster, state: narrow?.(state) ?? state };
       const pictures = Object.entries(ROOMS).map(([device, size]) => {
         const { boxes } = sceneAmong(this.#views, shown, { view, size, focus });
-        return [device, { keys: keysIn(state, boxes, view), look: lookOf(state, boxes) }];
+        return [device, { objects: drawnIn(state, boxes, view), look: lookOf(state, boxes) }];
       });
       const { faults } = state;
       moments.push({
@@ -114,7 +114,7 @@ interface Shown {
 
 function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isMap }: Shown): Flaw[] {
   const pictures = moments.map((moment) => moment.pictures[device] as Seen);
-  const drawn = new Set(pictures.flatMap(({ keys }) => keys));
+  const drawn = new Set(pictures.flatMap(({ objects }) => [...objects.keys()]));
   const changed = [...new Set(moments.flatMap(({ objects }) => [...objects.keys()]))].filter(
     (key) => new Set(moments.map(({ objects }) => objects.get(key))).size > 1,
   );
@@ -140,7 +140,8 @@ function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isM
   const missing = subjects.filter((key) => !drawn.has(key));
   // A close-up has room for only one of them, or for what they act on.
   const asked = conditions.flatMap(({ objects }) => objects ?? []);
-  const hasOne = missing.length < subjects.length || [...drawn].some((key) => isAmong(asked, key));
+  const isAffected = (key: string): boolean => new Set(pictures.flatMap(({ objects }) => objects.get(key) ?? [])).size > 1;
+  const hasOne = missing.length < subjects.length || [...drawn].some((key) => isAmong(asked, key) || isAffected(key));
   if (missing.length > 0 && (isMap || !hasOne))
     flaws.push(['view', `On ${device}, the picture lacks what the solution changes: ${missing.join(', ')}`]);
 
@@ -174,7 +175,7 @@ function writtenOf(object: KubernetesObject): string {
 }
 
 /** A close-up whose address names an object is a picture of it, whatever its boxes are called. */
-function keysIn(state: ClusterState, boxes: readonly Box[], view: string): string[] {
+function drawnIn(state: ClusterState, boxes: readonly Box[], view: string): Map<string, string> {
   const keys = boxes.flatMap(({ id, aliases = [], pods = [], selects }) => [
     id,
     ...aliases,
@@ -182,10 +183,8 @@ function keysIn(state: ClusterState, boxes: readonly Box[], view: string): strin
     ...(selects?.type === 'object' ? [selects.key] : []),
     ...(selects?.type === 'machine' ? [`Node//${selects.name}`] : []),
   ]);
-  return objectsOf(state, [view.split('/').slice(2).join('/'), ...keys]).flatMap((object) => [
-    keyIn(object),
-    keyIn(topOwnerOf(state, object)),
-  ]);
+  const objects = objectsOf(state, [view.split('/').slice(2).join('/'), ...keys]);
+  return new Map(objects.flatMap((one) => [one, topOwnerOf(state, one)]).map((one) => [keyIn(one), writtenOf(one)]));
 }
 
 /**

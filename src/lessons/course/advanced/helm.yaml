@@ -60,7 +60,7 @@ stops:
   - name: A shop in a box
     view: idea/cluster
     show: [workers, users, objects, versions]
-    objects: [used]
+    objects: [used, Secret]
     speed: 2
     prepare:
       - mkdir -p chart/templates && mv Chart.yaml values.yaml chart && mv shop.yaml chart/templates

@@ -216,7 +216,8 @@ stops:
     say: DNS lists the addresses of the ready pods, and the caller chooses. Databases find their members this way.
 
   - name: Too many doors
-    show: [workers, users, objects]
+    view: idea/entrances/Service/default/stock
+    choices: { arrangement: gates }
     edit: stock.yaml
     speed: 5
     prepare:

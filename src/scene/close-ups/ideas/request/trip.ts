@@ -7,7 +7,7 @@ import { type App, byAge } from '../../../kit/apps.ts';
 import { fewOf } from '../../../kit/sheet/pods.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, serviceSubject } from '../../../kit/sheet/subjects.ts';
-import { callerFor, podsBehind, serviceOf, type Traffic, trafficOf } from '../../../kit/sheet/traffic.ts';
+import { callerFor, keepsTyped, podsBehind, serviceOf, type Traffic, trafficOf } from '../../../kit/sheet/traffic.ts';
 import { isActive } from '../../../kit/sheet/workloads.ts';
 import { TEXT } from './text.ts';
 
@@ -58,8 +58,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const named = sheet.subject === undefined ? undefined : serviceSubject(sheet, TEXT.lack);
   if (sheet.lack !== undefined) return undefined;
   // With `requests: own`, a lesson's stop begins without those of the stops before it.
-  const isOwn = sheet.choice('requests') === 'own';
-  const notBefore = isOwn ? (sheet.focus.commandsFrom ?? 0) : 0;
+  const notBefore = sheet.choice('requests') === 'own' ? (sheet.focus.commandsFrom ?? 0) : 0;
   const traffic = trafficOf(sheet, (one) => {
     const key = named && serviceOf(sheet, one);
     const isMeant = named === undefined || key === undefined || key === keyIn(named);
@@ -72,7 +71,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const hasServices = sheet.state
     .keysOfKind('Service')
     .some((key) => !/^Service\/(kube-system\/|default\/kubernetes$)/.test(key));
-  const isUnplaced = hasServices ? last === undefined || stage === 'name' : last === undefined && !isOwn;
+  const isUnplaced = hasServices ? last === undefined || stage === 'name' : last === undefined && !keepsTyped(sheet);
   const meant = asked ?? (isUnplaced ? (named ?? serviceSubject(sheet, TEXT.lack)) : undefined);
   if (last === undefined && sheet.lack !== undefined) return undefined;
   const key = meant && keyIn(meant);
