@@ -5,7 +5,8 @@ import { sentencesOf } from '../../src/lessons/format/overlay.ts';
 import { FRAME_TRANSLATIONS } from '../../src/ui/pages/embed/poster/translated-words.ts';
 import { LAB_TRANSLATIONS } from '../../src/ui/pages/lab/site/translated-words.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
-import { translationOf } from '../texts/catalogues.ts';
+import { outputTranslator } from '../../src/words/output-translator.ts';
+import { outputPhrasesOf, translationOf } from '../texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
 
 /** The built page gets its messages parsed, and no parser. Everywhere else they are parsed when they are used. */
@@ -40,7 +41,8 @@ export function languageScripts(): Plugin {
           `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
         const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
         const typography = `comma:${JSON.stringify(comma)},spacing:${spacing}`;
-        const fields = `code:"${code}",${typography},script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
+        const output = `output:(${outputTranslator})(${JSON.stringify(outputPhrasesOf(code))})`;
+        const fields = `code:"${code}",${typography},${output},script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
         this.emitFile({
           type: 'asset',
           fileName: `languages/${code}.js`,

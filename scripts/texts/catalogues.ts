@@ -1,12 +1,15 @@
 /** Reads the message catalogues in src/languages, and checks them against English. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
 import { type Catalogue, isGroup, signatureOf, type Translation } from '../../src/words/catalogue.ts';
 import { TYPOGRAPHY } from '../../src/words/typography.ts';
-import { lessonAt, lessonPaths } from './lesson-files.ts';
+import { type OutputPhrases, outputTranslator } from '../../src/words/output-translator.ts';
+import { outputOfFile, outputOfImages, outputOfLesson } from './app-output.ts';
+import { engineNotes } from './engine-notes.ts';
+import { exampleFiles, lessonAt, lessonPaths } from './lesson-files.ts';
 
 type Catalogues = Readonly<Record<string, Catalogue>>;
 
@@ -29,7 +32,16 @@ export function translationOf(code: string): Translation {
     if (file.startsWith('phrases/')) Object.assign(phrases, content);
     else catalogues[file.slice(0, -'.json'.length)] = content;
   }
-  return { code, catalogues, phrases, ...TYPOGRAPHY[code] };
+  return { code, catalogues, phrases, output: outputTranslator(outputPhrasesOf(code)), ...TYPOGRAPHY[code] };
+}
+
+/** A language's files `phrases/output-*.json`. */
+export function outputPhrasesOf(code: string): OutputPhrases {
+  const read = (kind: keyof OutputPhrases): Record<string, string> => {
+    const file = `src/languages/${code}/phrases/output-${kind}.json`;
+    return existsSync(file) ? (readJson(file) as Record<string, string>) : {};
+  };
+  return { apps: read('apps'), notes: read('notes'), subjects: read('subjects') };
 }
 
 function readJson(file: string): Catalogue {
@@ -43,11 +55,19 @@ function readJson(file: string): Catalogue {
 /** A language's catalogues, by name. */
 export const cataloguesOf = (code: string): Catalogues => translationOf(code).catalogues;
 
-/** The sentences of the lessons, by their file in a language's `phrases/`; each is in the first that has it. */
+/** The sentences of a cluster's output and of the lessons, by their file in a language's `phrases/`; each is in the first that has it. */
 export function englishPhrases(): Map<string, readonly string[]> {
   const seen = new Set<string>();
   const fresh = (all: readonly string[]): string[] => all.filter((one) => !seen.has(one) && seen.add(one));
-  return new Map(lessonPaths().map((path) => [basename(path, '.yaml'), fresh(sentencesOf(lessonAt(path)))]));
+  const lessons = lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)] as const);
+  const ofLessons = lessons.flatMap(([, lesson]) => outputOfLesson(lesson));
+  const { notes, subjects } = engineNotes();
+  return new Map([
+    ['output-apps', fresh([...outputOfImages(), ...ofLessons, ...Object.values(exampleFiles()).flatMap(outputOfFile)])],
+    ['output-notes', fresh(notes)],
+    ['output-subjects', fresh(subjects)],
+    ...lessons.map(([name, lesson]) => [name, fresh(sentencesOf(lesson))] as const),
+  ]);
 }
 
 /** Every message, by a path such as `trace › kinds › wait`. */

@@ -9,11 +9,17 @@ const EXAMPLES = 'src/examples';
 /** Tests and the build ask for each lesson many times. */
 const known = new Map<string, { readonly source: string; readonly lesson: Lesson }>();
 
-/** Reads a lesson file; throws with its mistakes. */
-export function lessonAt(path: string): Lesson {
+/** The manifests that a lesson may apply by name. */
+export function exampleFiles(): Record<string, string> {
   const names = readdirSync(EXAMPLES).filter((name) => name.endsWith('.yaml'));
   const examples = Object.fromEntries(names.map((name) => [name, readFileSync(`${EXAMPLES}/${name}`, 'utf8')]));
   examples['metrics-server.yaml'] = readFileSync('src/model/install-files/metrics-server.yaml', 'utf8');
+  return examples;
+}
+
+/** Reads a lesson file; throws with its mistakes. */
+export function lessonAt(path: string): Lesson {
+  const examples = exampleFiles();
   const text = readFileSync(path, 'utf8');
   const source = JSON.stringify([text, examples]);
   const before = known.get(path);

@@ -1,6 +1,7 @@
 /** Turns a JSON file of ICU messages in src/languages into strings and functions: see docs/contributors/translations.md. */
 import compile from 'icu-minify/compile';
 import format from 'icu-minify/format';
+import type { OutputTranslator } from './output-translator.ts';
 
 /** A JSON file of messages. The key of a message names its values: `took(time)`, or `scaled({name, replicas})`. */
 export interface Catalogue {
@@ -14,6 +15,8 @@ export interface Translation {
   readonly catalogues: Readonly<Record<string, Catalogue>>;
   /** The sentences of lessons, by their English. In a page these are the lessons that have been loaded. */
   readonly phrases: Readonly<Record<string, string>>;
+  /** For the sentences of ours that a cluster prints. */
+  readonly output?: OutputTranslator;
   /** In a page: the address from which it was loaded. */
   readonly script?: string;
   /** Between the items of a list, if that is not a comma and a space. */

@@ -8,7 +8,7 @@ export async function inEachLanguage<T>(load: () => Promise<T>): Promise<(readon
   for (const code of Object.keys(LANGUAGES)) {
     vi.resetModules();
     const { PAGE_TRANSLATION } = await import('../../words/catalogue.ts');
-    const english = { comma: undefined, spacing: undefined, ...PAGE_TRANSLATION };
+    const english = { comma: undefined, spacing: undefined, output: undefined, ...PAGE_TRANSLATION };
     if (code !== 'en') Object.assign(PAGE_TRANSLATION, translationOf(code));
     try {
       await import('../../words/index.ts');

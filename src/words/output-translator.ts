@@ -1,0 +1,112 @@
+/** Translates what Orrery's authors have made a cluster print. The cluster itself is the same in every language. */
+
+/** Translations by their English, in which `$name` stands for any value. */
+type Phrases = Readonly<Record<string, string>>;
+
+export interface OutputPhrases {
+  /** What the apps of lessons print or serve, and the comments in their files. They may stand anywhere in a line. */
+  readonly apps: Phrases;
+  /** Orrery's own help, notes and refusals. They end a line. */
+  readonly notes: Phrases;
+  /** The values of those notes that are words themselves, such as "the option $name". */
+  readonly subjects: Phrases;
+}
+
+export interface OutputTranslator {
+  /** The translation of what we wrote in a line. */
+  subtitleOf(line: string): string | undefined;
+  /** For a place that has room for one language only, such as the shop's sign. */
+  replaced(text: string): string;
+  /**
+   * For a terminal or a log. Orrery's own lines and comments are replaced. Any other line stays as `grep` sees it, and
+   * gets its translation below it, once for each command. `before` is the output that this text continues.
+   */
+  subtitled(text: string, before?: string): string;
+}
+
+/** The build copies this function's source into each language's script, so it may use nothing outside itself. */
+export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
+  const LONGEST_LINE = 600;
+  const REMEMBERED = 4000;
+  const VALUE = /\$\w+/g;
+  const TYPED = /^(\$|>|\S+[#$]|\/\S* [#$]) /;
+  const NOTE_START = '^(.*?orrery: |.*(?:: |  |[A-Z]{4} )|\\s*)';
+  const APP_START = '^(|.*?[\\s"\'=>])';
+  const APP_END = '(?=\\s*$|["\';<]| [(>&|]|,? *[}\\]]|, \\w+: )';
+
+  interface Pattern {
+    readonly isOfApp: boolean;
+    readonly literals: readonly string[];
+    readonly names: readonly string[];
+    readonly translation: string;
+    /** Its first group is what stands before the phrase, and the others are the values. */
+    readonly source: string;
+  }
+
+  const patternsOf = (table: Phrases, isOfApp: boolean, start: string): Pattern[] =>
+    Object.entries(table)
+      .filter(([english, translation]) => translation !== '' && translation !== english)
+      .map(([english, translation]) => {
+        const pieces = english.split(VALUE);
+        // Backticks may only tell the translator that a word is a name.
+        const escaped = pieces.map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('`', '`?'));
+        const isOneWord = pieces.join(' ').trim().split(/\s+/).length === 1;
+        const source = isOfApp
+          ? (isOneWord ? '^()' : start) + escaped.join('([^\\s"\']+)') + (isOneWord ? '(?=$| \\()' : APP_END)
+          : `${start}${escaped.join('(.*?)')}\\s*$`;
+        const literals = pieces.flatMap((piece) => piece.split('`'));
+        return { isOfApp, literals, names: english.match(VALUE) ?? [], translation, source };
+      })
+      .sort((one, other) => other.literals.join('').length - one.literals.join('').length);
+
+  let inLines: Pattern[] | undefined;
+  let inValues: Pattern[] | undefined;
+
+  /** Few of the patterns can occur in a text, and only those are tried on its lines. */
+  const patternsFor = (text: string): Pattern[] => {
+    inLines ??= [...patternsOf(phrases.notes, false, NOTE_START), ...patternsOf(phrases.apps, true, APP_START)];
+    return inLines.filter(({ literals }) => literals.every((literal) => text.includes(literal)));
+  };
+
+  function find(line: string, patterns: readonly Pattern[]) {
+    if (line.length > LONGEST_LINE) return undefined;
+    for (const { isOfApp, literals, names, translation, source } of patterns) {
+      const match = literals.every((literal) => line.includes(literal)) && new RegExp(source).exec(line);
+      if (!match) continue;
+      const [whole, before = '', ...values] = match;
+      const words = translation.replace(VALUE, (name) => {
+        const value = values[names.indexOf(name)] ?? name;
+        inValues ??= patternsOf({ ...phrases.notes, ...phrases.subjects }, false, '^(\\s*)');
+        return (value.length < line.length && !isOfApp && find(value, inValues)?.line) || value;
+      });
+      const isOurs = isOfApp ? /(^|\s)(#|\/\/) +$/.test(before) : /^\s*$|orrery: $/.test(before);
+      return { words, line: before + words + line.slice(whole.length), isOurs };
+    }
+    return undefined;
+  }
+
+  return {
+    subtitleOf: (line) => find(line, patternsFor(line))?.words,
+    replaced(text) {
+      const patterns = patternsFor(text);
+      return text.replace(/.+/g, (line) => find(line, patterns)?.line ?? line);
+    },
+    subtitled(text, before = '') {
+      const patterns = patternsFor(text);
+      if (patterns.length === 0) return text;
+      const said = new Set<string>();
+      const shown = (line: string): string => {
+        const isTyped = TYPED.test(line);
+        if (isTyped) said.clear();
+        const found = isTyped ? undefined : find(line, patterns);
+        if (found?.isOurs) return found.line;
+        if (found === undefined || said.has(found.words)) return line;
+        said.add(found.words);
+        // As a comment, it does no harm in YAML that somebody copies.
+        return `${line}\n${/^ */.exec(line)?.[0]}# → ${found.words}`;
+      };
+      for (const line of before.slice(-REMEMBERED).split('\n')) shown(line);
+      return text.replace(/.+/g, shown);
+    },
+  };
+}
