@@ -116,3 +116,32 @@ for (const language of Object.keys(LANGUAGES))
       await expect.soft.poll(() => cutText(page), { message: `${address} on a phone` }).toEqual([]);
     }
   });
+
+test('the clues and help are translated, and the puzzle is marked as in English', async ({ page }) => {
+  const apps = {
+    'It was not me. I would ask the `baker`.': 'Frag `baker`.',
+  };
+  const notes = { 'A shell on a laptop beside the cluster. Try:': 'Probiere:' };
+  await page.route('**/languages/de.js', async (route) => {
+    const script = await (await route.fetch()).text();
+    // Of two fields with one name, the later one counts.
+    const own = `"apps":${JSON.stringify(apps)},"notes":${JSON.stringify(notes)},"subjects":`;
+    await route.fulfill({
+      contentType: 'text/javascript; charset=utf-8',
+      body: script.replace('"subjects":{', `${own}{`),
+    });
+  });
+  await page.goto(`learn/first-pod.html?lang=de#${builtIn('first-pod').stops.length}`);
+  const line = page.getByRole('textbox', { name: say('terminal.input', {}, 'de') });
+  const screen = page.locator('.xterm-rows');
+  const run = async (command: string, output: string): Promise<void> => {
+    await line.fill(command);
+    await line.press('Enter');
+    await expect(screen).toContainText(output);
+  };
+  await run('kubectl logs cook | grep baker', '# → Frag `baker`.');
+  await expect(screen).toContainText('I would ask the baker.');
+  await run('help | head -1', 'Probiere:');
+  await run('kubectl exec cook -- ls /pocket', 'stolen-coins');
+  await expect(page.getByRole('status').last()).toContainText(say('tasks.count', { done: 1, all: 2 }, 'de'));
+});

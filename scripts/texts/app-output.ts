@@ -9,20 +9,23 @@ const VALUE = /(?:"([^"\n]+)"|'([^'\n]+)'|([^"'\n;|&>}\]]+))/.source;
 
 /** What stands before a text that a reader will see. */
 const LEADS = [
-  /\becho(?: |', )/,
+  /\becho(?: |', )(?!done\b)/,
   /\bGREETING(?:=|: |":|","value":|,?\s+value: )/,
   /\b(?:greeting|body|description): /,
-  /-text=/,
+  /-text=(?='|\w+ )/,
   /--from-literal=[$\w.]+=(?=')/,
-  /\btouch \/pocket\//,
+  /\btouch \/(?!tmp\/)\w+\//,
 ].map(({ source }) => new RegExp(source + VALUE, 'g'));
 
 const COMMENT = /(?:^|\s)(?:#|\/\/) +(.+)/gm;
 /** The shop ends its page with this, and the sign leaves it out. */
 const SIGNATURE = / \(version \S+, pod \S+\)/;
 
+/** A `mark` only quotes a piece of a line. */
 const stringsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
+  typeof value === 'string'
+    ? [value]
+    : Object.entries(value ?? {}).flatMap(([key, item]) => (key === 'mark' ? [] : stringsIn(item)));
 
 /** Values that the shell or an image fills in become `$names`. */
 const asPhrase = (text: string): string =>
@@ -35,7 +38,7 @@ const asPhrase = (text: string): string =>
 
 /** Words, and not a password, a path or a piece of YAML. */
 const isProse = (phrase: string): boolean =>
-  /(^| )[A-Za-z][a-z]{3,}(-[a-z]+)?([ !,.]|$)/.test(phrase) && !/[[{]|^\S*\.\S*$/.test(phrase);
+  /(^| )[A-Za-z][a-z]{3,}(-[a-z]+)?([ !,.]|$)| [a-z]+ [a-z]+ /.test(phrase) && !/[[{]|^\S*\.\S*$/.test(phrase);
 
 function printedBy(code: string): string[] {
   const texts = LEADS.flatMap((lead) => [...code.matchAll(lead)].map((match) => match.slice(1).join('')));
@@ -43,7 +46,7 @@ function printedBy(code: string): string[] {
 }
 
 /** A list of names is left as it is. */
-export const commentsIn = (code: string): string[] =>
+const commentsIn = (code: string): string[] =>
   [...code.matchAll(COMMENT)].map(([, comment = '']) => comment.trim()).filter((one) => /[a-z] [a-z]/i.test(one));
 
 /** A clue may point at a pod, as in "Ask the baker". Backticks make a translation keep that name. */

@@ -16,8 +16,9 @@ const OF_THE_MODEL = /\bOrrery\b|not modelled|\bth(is|e) model\b/;
 /** In these files, further lines are. */
 const OWN_LINES: readonly (readonly [file: RegExp, line: RegExp])[] = [
   [/laptop\/programs\/index\.ts$/, /[.:]$|\S {2}/],
-  [/(missing-programs|docker\/index|utilities\/python|laptop\/(copy-)?files|worker\/free-play)\.ts$/, /\. ?(\$\w+)?$/],
-  [/controllers\/operator\/(sandbox\/)?[\w-]+\.ts$/, /(\S+ ){3}/],
+  [/(missing-programs|docker\/index|laptop\/(copy-)?files|worker\/free-play)\.ts$/, /\. ?(\$\w+)?$/],
+  [/utilities\/python\.ts$/, /^Python |\. ?(\$\w+)?$/],
+  [/controllers\/operator\/([\w-]+|sandbox\/index)\.ts$/, /^(?!const )[a-z$]\S* (\S+ ){2}/],
 ];
 
 /** The functions that build a note, and the fields and constants that they get its words from. */
@@ -26,6 +27,9 @@ const HOLDS_SUBJECT = /^(unknown|outcome|about|SUCCEEDS)$/;
 
 /** Commands and lists of names have none of these words. */
 const PROSE = /(^| )(a|an|the|it|its|is|are|has|of|to|in|on|for|with|without|not|and|or|such|this|use|\w{3,}ing) /i;
+
+/** Subjects stand inside a sentence. A value that begins like a message of its own is a real program's. */
+const IMITATED = /^([A-Z][a-z]|SSL |[\d']|your )/;
 
 interface Node {
   readonly type: string;
@@ -46,14 +50,14 @@ function linesOf(node: Node): string[] {
   if (node.type === 'Literal') return typeof node.value === 'string' ? node.value.split('\n') : [];
   if (node.type !== 'TemplateLiteral') return [];
   const taken: string[] = [];
-  const valueOf = (expression: unknown): string => {
+  const placeholderOf = (expression: unknown): string => {
     if (nameOf(expression) === 'OWN_PREFIX') return OWN_PREFIX;
     const named = isNode(expression) && expression.type === 'MemberExpression' ? expression.property : expression;
     const name = nameOf(named).toLowerCase() || 'value';
     const count = taken.push(name) && taken.filter((one) => one === name).length;
     return `$${name}${count > 1 ? count : ''}`;
   };
-  const values = (node.expressions as Node[]).map(valueOf);
+  const values = (node.expressions as Node[]).map(placeholderOf);
   const text = (node.quasis as { value: { cooked: string } }[]).map(({ value }, i) => value.cooked + (values[i] ?? ''));
   // Nothing would tell where the first of two adjacent values ends.
   return text
@@ -84,7 +88,7 @@ export function notesIn(path: string, source: string): Notes {
   return {
     notes: phrasesOf(written.flatMap(linesOf).filter(isNote)).filter((one) => /(^| )[a-z]+,? [a-z]+/i.test(one)),
     subjects: phrasesOf([...values, ...named].flatMap(linesOf)).filter(
-      (one) => PROSE.test(one) && /[a-z] [a-z]/i.test(one),
+      (one) => PROSE.test(one) && /[a-z] [a-z]/i.test(one) && !IMITATED.test(one),
     ),
   };
 }
@@ -99,5 +103,10 @@ export function engineNotes(): Notes {
     const source = readFileSync(path, 'utf8');
     return MAY_HAVE_NOTES.test(source) || OWN_LINES.some(([file]) => file.test(path)) ? notesIn(path, source) : [];
   });
-  return { notes: all.flatMap(({ notes }) => notes), subjects: all.flatMap(({ subjects }) => subjects) };
+  const shapes = new Set<string>();
+  const isNew = (phrase: string): boolean => shapes.size < shapes.add(phrase.replace(/\$\w+/g, '$')).size;
+  return {
+    notes: all.flatMap(({ notes }) => notes).filter(isNew),
+    subjects: all.flatMap(({ subjects }) => subjects).filter(isNew),
+  };
 }

@@ -21,6 +21,7 @@ export function findingWordsIn(translation: Translation, say: (fact: Fact) => st
   const comma = translation.comma ?? ', ';
   const messages: Messages = {
     ...text,
+    'log-says': ({ line }) => text['log-says']({ line: translation.output?.replaced(line) ?? line }),
     'fits-nowhere': ({ app, refusals, ...rest }) => {
       const reasons = refusals.map(({ nodes, because, other = '' }) =>
         because === 'other' ? `${nodes} ${withoutStop(other)}` : text.refusals[because]({ nodes }),

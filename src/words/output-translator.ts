@@ -32,7 +32,10 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
   const TYPED = /^(\$|>|\S+[#$]|\/\S* [#$]) /;
   const NOTE_START = '^(.*?orrery: |.*(?:: |  |[A-Z]{4} )|\\s*)';
   const APP_START = '^(|.*?[\\s"\'=>])';
-  const APP_END = '(?=\\s*$|["\';<]| [(>&|]|,? *[}\\]]|, \\w+: )';
+  const APP_END = '(?=\\s*$|["\';<]| [(>&|]|\\$ |,? *[}\\]]|, \\w+: )';
+  // A single word is ours only on a line of its own, in a listing of files, or before the shop's version.
+  const WORD_START = '^(|.*(?::\\d\\d |/))';
+  const WORD_END = '(?=$| \\(version )';
 
   interface Pattern {
     readonly isOfApp: boolean;
@@ -52,7 +55,7 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
         const escaped = pieces.map((piece) => piece.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('`', '`?'));
         const isOneWord = pieces.join(' ').trim().split(/\s+/).length === 1;
         const source = isOfApp
-          ? (isOneWord ? '^()' : start) + escaped.join('([^\\s"\']+)') + (isOneWord ? '(?=$| \\()' : APP_END)
+          ? (isOneWord ? WORD_START : start) + escaped.join('([^\\s"\']+)') + (isOneWord ? WORD_END : APP_END)
           : `${start}${escaped.join('(.*?)')}\\s*$`;
         const literals = pieces.flatMap((piece) => piece.split('`'));
         return { isOfApp, literals, names: english.match(VALUE) ?? [], translation, source };

@@ -37,6 +37,8 @@ export function sentencesIn(
     'pod-unready': (fact) => text['pod-unready']({ ...fact, ...fact.why, because: selectKey(fact.why.because) }),
     'deployment-counted': (fact) => text['deployment-counted']({ ...fact, isSurplus: fact.available > fact.wanted }),
     'job-ended': (fact) => text['job-ended']({ ...fact, why: jobFailure(fact.reason) }),
+    'operator-logs': (fact) =>
+      text['operator-logs']({ ...fact, text: translation.output?.replaced(fact.text) ?? fact.text }),
     'process-ended': (fact) => text['process-ended']({ ...fact, why: fact.why && selectKey(fact.why) }),
     'rules-written': ({ node, rules }) => text['rules-written']({ node, pods: 0, ...rules }),
 

@@ -11,7 +11,8 @@ export const AT_LEAST = /at least|or more|mindestens|al menos/i;
 /** A bound or an example leaves the value to the student. */
 export const LEAVES_CHOICE = /at most|up to|such as|for example|höchstens|zum Beispiel|como máximo|por ejemplo/i;
 export const SAYS_DRAIN = /drain|drena/i;
-export const NAMES_STEP = /\b(step|schritt|paso) \d|(previous|earlier|last) step|vorigen Schritt|paso anterior/i;
+export const NAMES_STEP =
+  /\b(step|schritt|paso) \d|(previous|earlier|last) step|vorigen Schritt|paso anterior|步骤 ?\d|第 ?[\d一二三四五六七八九十]+ ?步|[上前]一个?步/i;
 /** As in "without deleting it" or "do not recreate", also in German and Spanish. */
 export const FORBIDS_DELETING =
   /(\b(without|not|never|ohne|nicht|sin|no)|n['’]t) ([^\s.,;]+ ){0,4}(delet|re-?creat|(ge)?lösch|borr[ae]|elimin|recre)|\blösche ([^\s.,;]+ ){1,3}nicht/i;

@@ -1,5 +1,6 @@
 /** Why a container does not run: how its last run ended, and the back-off before the next. */
 import type { ContainerDetails, ContainerExit } from '../../../model/protocol/node-details.ts';
+import { translatedOutput } from '../../../words/output.ts';
 import { FAINT, INK, INVERSE, LINE, SOFT, WARN } from '../../kit/colours.ts';
 import { chip, SMALL, text } from '../../kit/drawing/row.ts';
 import { oneLine, secondsText, TEXT, timeLeftText } from '../../kit/node-text.ts';
@@ -33,7 +34,7 @@ export function troubleLines(
     say(oneLine(waiting.message));
   else if (lastExit?.isCurrent && !isEnding) {
     say(causeOf(container, lastExit));
-    if (lastExit.lastLine !== '') say(`${WORDS.log}: ${oneLine(lastExit.lastLine)}`, SOFT, true);
+    if (lastExit.lastLine !== '') say(`${WORDS.log}: ${oneLine(translatedOutput(lastExit.lastLine))}`, SOFT, true);
   } else if (lastExit?.isCurrent === false) say(WORDS.lastRun(WORDS.exited(lastExit.reason, lastExit.exitCode)), SOFT);
   if (backOff === undefined) return spoken;
   const policy = spec.restartPolicy ?? open?.pod?.spec.restartPolicy ?? 'Always';

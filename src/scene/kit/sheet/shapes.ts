@@ -1,5 +1,6 @@
 /** The things that several pictures draw. Each looks the same, and means the same, in all of them. */
 import { splitKey } from '../../../model/objects/keys.ts';
+import type { AroundName } from '../../../words/around-name.ts';
 import {
   BAD,
   BAD_SURFACE,
@@ -101,7 +102,7 @@ export const selected = (area: Rect, colour: Colour = SOFT): Drawing =>
   box(area, { radius: 26, stroke: colour, strokeWidth: 3.5, isDotted: true, isSmooth: true });
 
 /** A namespace or a workload, with its kind and name in the upper left corner. Its contents begin 52 lower. */
-export const grouping = (area: Rect, kind: string, name: string): Drawing => [
+export const grouping = (area: Rect, kind: string | AroundName, name: string): Drawing => [
   box(area, { radius: 24, stroke: SOFT, strokeWidth: 2 }),
   named(point(area.x + 22, area.y + 30), kind, name, { width: area.width - 44, align: 'start' }),
 ];

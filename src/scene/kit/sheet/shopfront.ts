@@ -5,6 +5,7 @@ import type { PastRequest } from '../../../model/pictures/past.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { isGood, LATEST } from '../../../model/traffic/served.ts';
 import { catalogue } from '../../../words/catalogue.ts';
+import { translatedOutput } from '../../../words/output.ts';
 import { optionalOf } from '../cards/users.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../geometry.ts';
@@ -81,7 +82,8 @@ const bodyOf = (request: PastRequest | undefined): string =>
 
 export function pageOf(request: PastRequest): string {
   const body = bodyOf(request);
-  return !isGood(request) || body === '' ? resultOf(request) : body.replace(SIGNATURE, '').replace(/\s+/g, ' ');
+  if (!isGood(request) || body === '') return resultOf(request);
+  return translatedOutput(body.replace(SIGNATURE, '').replace(/\s+/g, ' '));
 }
 
 /** Beside a task, the awning gives away another app that answers in the shop's place. */

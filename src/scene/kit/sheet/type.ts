@@ -1,4 +1,6 @@
 /** Text that fits the room that it is given. */
+
+import type { AroundName } from '../../../words/around-name.ts';
 import { INK, SOFT } from '../colours.ts';
 import { shorten, textWidth, wrap } from '../drawing/measure.ts';
 import type { Point } from '../geometry.ts';
@@ -104,22 +106,25 @@ function fitted(at: Point, content: string, options: TextOptions): TextMark[] {
 /** A kind and a name in one line, such as "Service **shop**". The kind is left out before the name is cut. */
 export function named(
   at: Point,
-  ownKind: string,
+  ownKind: string | AroundName,
   ownName: string,
   options: TextOptions & { readonly kindColour?: Colour },
 ): TextMark[] {
-  const kind = reworded(ownKind);
+  const [kind = '', rest = ''] = [ownKind].flat().map((words) => reworded(words));
   const name = reworded(ownName);
   const { width, align = 'middle', kindColour = SOFT } = options;
   const size = typeSize(options.size ?? BODY);
-  const before = textWidth(`${kind} `, { size }) + 2;
+  const [before = 0, after = 0] = [kind, rest].map((words) => (words ? textWidth(`${words} `, { size }) + 2 : 0));
   const own = textWidth(name, { size, isBold: true });
   const style = { ...options, size, isBold: true, isName: true };
-  if (kind === '' || before + own > width) return fitted(at, name, style);
-  const x = at.x - (before + own) * (align === 'start' ? 0 : align === 'end' ? 1 : 0.5);
+  if (before + after === 0 || before + own + after > width) return fitted(at, name, style);
+  const x = at.x - (before + own + after) * (align === 'start' ? 0 : align === 'end' ? 1 : 0.5);
+  const beside = (left: number, words: string): TextMark[] =>
+    words ? fitted({ x: left, y: at.y }, words, { width, size, colour: kindColour, align: 'start' }) : [];
   return [
-    ...fitted({ x, y: at.y }, kind, { width, size, colour: kindColour, align: 'start' }),
+    ...beside(x, kind),
     ...fitted({ x: x + before, y: at.y }, name, { ...style, align: 'start' }),
+    ...beside(x + before + own + after - textWidth(rest, { size }), rest),
   ];
 }
 

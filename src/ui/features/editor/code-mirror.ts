@@ -26,6 +26,7 @@ import { breakLine, completeManifest, fieldPanel } from './manifest-help.ts';
 import { completeCode, operatorCode } from './operator-code.ts';
 import { RemarkWidget } from './remark-widget.ts';
 import { selectorCounts } from './selector-counts.ts';
+import { subtitles } from './subtitles.ts';
 import { TEXT } from './text.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
 
@@ -127,6 +128,7 @@ function extensions(session: Session, { apply, changed, beginner, emptyText, mor
     lessonChecker(session),
     fieldPanel(session, beginner?.keys ?? TEXT.fields.keys),
     selectorCounts(session),
+    subtitles,
     linking(session),
     operatorCode(session),
     placeholder(beginner?.placeholder ?? emptyText ?? TEXT.placeholder),

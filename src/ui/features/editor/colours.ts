@@ -149,6 +149,7 @@ export const theme = EditorView.theme({
     whiteSpace: 'pre-wrap',
     overflowWrap: 'anywhere',
   },
+  '.remark.subtitle': { color: 'var(--ink-teal)' },
   '.remark button': {
     minHeight: 'var(--small-target)',
     padding: '0.2em 0.75em',

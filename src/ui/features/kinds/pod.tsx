@@ -1,6 +1,7 @@
 import type { Container, ContainerState, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { subtitled } from '../../../words/output.ts';
 import { Badge, type Tone } from '../../kit/Badge.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useAnswer } from '../../session/use-answer.ts';
@@ -219,5 +220,5 @@ function Logs({ namespace, pod, containers }: { namespace: string; pod: string; 
 function Log({ version, ...of }: { namespace: string; pod: string; container: string; version: number }) {
   const text = useAnswer({ ask: 'logs', ...of }, version);
   if (text === undefined || text === '') return <Note>{`${of.container}: ${TEXT.noLogs}`}</Note>;
-  return <Code label={`${TEXT.logs} ${of.container}`} text={text} />;
+  return <Code label={`${TEXT.logs} ${of.container}`} text={subtitled(text)} />;
 }

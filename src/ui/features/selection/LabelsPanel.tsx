@@ -81,13 +81,14 @@ function matchesOf({ mirror }: Session, key: string): Match[] {
   return splitKey(key).kind === 'Pod' ? selectorsFor(mirror, object as Pod) : podsFor(mirror, object as Service);
 }
 
-function MatchLine({ kind, name, isMatch, terms }: Match): ReactNode {
+function MatchLine({ kind, name, after, isMatch, terms }: Match): ReactNode {
   return (
     <li className={styles.match} data-matches={isMatch}>
       <Icon name={isMatch ? 'check' : 'cross'} />
       <span className={styles.terms}>
         <span>
           {kind} <b>{name}</b>
+          {after && ` ${after}`}
           <span className="visually-hidden"> {isMatch ? TEXT.matches : TEXT.misses} </span>
         </span>
         {terms.map(({ words, isMet }) => (

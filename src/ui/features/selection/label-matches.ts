@@ -11,6 +11,7 @@ import { selectorIn } from '../../../model/objects/selector-in.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { workloadKeyOf } from '../../../model/pods/workload-key.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
+import { aroundName } from '../../../words/around-name.ts';
 import { TEXT } from './labels-text.ts';
 
 /** An object with its selector, or some pods with the labels that a selector asks about. */
@@ -18,6 +19,8 @@ export interface Match {
   readonly id: string;
   readonly kind: string;
   readonly name: string;
+  /** The words that a language puts behind the name. */
+  readonly after?: string;
   readonly isMatch: boolean;
   readonly terms: readonly Term[];
 }
@@ -68,7 +71,8 @@ export function podsFor(state: ClusterState, service: Service): Match[] {
     const terms = selector.map((one) => termOf(one, pod.metadata.labels));
     if (own.length === 1) return { id, kind: 'Pod', name: pod.metadata.name, isMatch, terms };
     const name = controllerOf(pod) ? splitKey(workloadKeyOf(pod)).name : '';
-    return { id, kind: name === '' ? TEXT.pods(own.length) : TEXT.podsOf(own.length), name, isMatch, terms };
+    const [kind, after] = aroundName((slot) => (name === '' ? TEXT.pods(own.length) : TEXT.podsOf(own.length, slot)));
+    return { id, kind, name, after, isMatch, terms };
   });
 }
 

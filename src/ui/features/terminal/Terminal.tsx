@@ -1,5 +1,6 @@
 import { lazy, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { translatedOutput } from '../../../words/output.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { MayTakeFocus } from '../../kit/late-focus.ts';
@@ -208,7 +209,7 @@ function Transcript() {
   return (
     <div key={edition} role="log" aria-label={TEXT.output} className="visually-hidden">
       {lines.map((line) => (
-        <div key={from + skipped + line.index}>{plain(line[0])}</div>
+        <div key={from + skipped + line.index}>{translatedOutput(plain(line[0]))}</div>
       ))}
     </div>
   );

@@ -6,6 +6,7 @@ export const TYPED = '\x1b[1;97m';
 export const FAINT = '\x1b[90m';
 const RED = '\x1b[31m';
 const GREEN = '\x1b[32m';
+const CYAN = '\x1b[36m';
 /** A pod's status in a table. A pod that runs is well only if all of its containers are ready. */
 const WELL = / (\d+)\/\1 {1,9}Running(?= +\d)/;
 const UNWELL = /(?<=\d\/\d+ {1,9})(\w*(Error|BackOff)|ErrImagePull|OOMKilled|Evicted)(?= +\d)/;
@@ -27,6 +28,7 @@ export function painted(text: string, marked?: RegExp, columns = Number.POSITIVE
   return text.replace(/.+/g, (line) => {
     const rows = folded(line, columns);
     if (PROMPT.test(line)) return rows.replace(PROMPT, `$1\x1b[34m$2 ${TYPED}$3${RESET}`);
+    if (/^ *# → /.test(line)) return CYAN + rows + RESET;
     if (marked?.test(line)) return MARKED + rows + RESET;
     return ERROR.test(line)
       ? RED + rows + RESET

@@ -1,5 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
+import { subtitled } from '../../../words/output.ts';
 import { cellsIn } from '../../../words/writing.ts';
 import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
@@ -130,16 +131,21 @@ export class Screen {
     const fresh = text.slice(isNew ? 0 : Math.max(0, this.drawn.length - from));
     const { cols, rows } = this.room;
     // One column more than is used keeps xterm.js from wrapping a full row by itself.
-    const width = Math.max(isNew ? cols + 1 : this.xterm.cols, tableWidth(fresh));
+    const width = Math.max(isNew ? cols + 1 : this.xterm.cols, tableWidth(subtitled(fresh)));
     if (width !== this.xterm.cols || rows !== this.xterm.rows) this.xterm.resize(width, rows);
     const lineStart = fresh.lastIndexOf('\n') + 1;
-    // What is too long for a prompt is not drawn again with every key.
-    const end = cellsIn(fresh.slice(lineStart)) > cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
+    const open = fresh.slice(lineStart);
+    const isAtPrompt = open.endsWith('$ ');
+    // What is too long for a prompt, or has a translation, is not drawn again with every key.
+    const isFinal = cellsIn(open) > cols || (isAtPrompt && subtitled(open) !== open);
+    const end = isFinal ? fresh.length - (isAtPrompt ? 2 : 0) : lineStart;
     const old = this.since - (from + text.length - fresh.length);
     const away = old > 0 ? fresh.lastIndexOf('\n', old - 1) + 1 : 0;
     const earlier =
-      away > 0 ? painted(squeezed(fresh.slice(0, away), cols), undefined, cols) + '\n'.repeat(rows - 1) + HOME : '';
-    const lines = squeezed(fresh.slice(away, end), cols);
+      away > 0
+        ? painted(squeezed(subtitled(fresh.slice(0, away)), cols), undefined, cols) + '\n'.repeat(rows - 1) + HOME
+        : '';
+    const lines = squeezed(subtitled(fresh.slice(away, end), text.slice(0, text.length - fresh.length)), cols);
     const whole = earlier + painted(lines, this.marked, cols) + (end > lineStart ? '\n' : '');
     const start = isNew ? ERASE_ALL : this.backToLineStart();
     const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');

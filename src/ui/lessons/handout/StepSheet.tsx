@@ -6,6 +6,7 @@ import type { Step } from '../../../model/steps/steps.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { sceneShapes } from '../../../scene/kit/drawing/scene-shapes.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
+import { subtitled } from '../../../words/output.ts';
 import { BulletList, Prose } from '../../kit/Prose.tsx';
 import { Shapes } from '../../kit/Shapes.tsx';
 import styles from './handout.module.css';
@@ -52,7 +53,7 @@ export function StepSheet({
           })}
         </ul>
       </div>
-      {!hasPicture(sheet.stop) && sheet.stop.example && <pre>{sheet.stop.example.trimEnd()}</pre>}
+      {!hasPicture(sheet.stop) && sheet.stop.example && <pre>{subtitled(sheet.stop.example.trimEnd())}</pre>}
       {Object.entries(sheet.files ?? {}).map(([file, text]) => (
         <pre key={file}>{`# ${file}\n${text.trimEnd()}`}</pre>
       ))}
@@ -101,7 +102,7 @@ function Outcome({ sheet: { stop, printed = [] } }: Pick<HandoutPageProps, 'shee
   return (
     <>
       {solution.length > 0 && <p className={styles.note}>{TEXT.solution}</p>}
-      {lines.length > 0 && <pre>{lines.join('\n')}</pre>}
+      {lines.length > 0 && <pre>{subtitled(lines.join('\n'))}</pre>}
       <Paragraph text={stop.say} />
     </>
   );

@@ -1,5 +1,6 @@
 import { createElement } from 'react';
 import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
+import { subtitled } from '../../../words/output.ts';
 import styles from './lesson.module.css';
 import { rowsOfLine, textOfRow } from './printed-rows.ts';
 import { TEXT } from './text.ts';
@@ -16,7 +17,7 @@ export function Printed({ lines, mark, label = TEXT.printed }: PrintedProps) {
   if (lines.length === 0) return null;
   const rows = lines.flatMap(rowsOfLine).map(({ kind, text }) => {
     if (kind !== 'output') return row(kind, textOfRow({ kind, text }));
-    return row(/\S {3}/.test(text) ? 'table' : kind, text, mark !== undefined && text.includes(mark));
+    return row(/\S {3}/.test(text) ? 'table' : kind, subtitled(text), mark !== undefined && text.includes(mark));
   });
   return createElement(
     'section',

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../../model/steps/steps.ts';
+import { subtitled } from '../../../words/output.ts';
 import { Button } from '../../kit/Button.tsx';
 import { code } from '../../kit/Prose.tsx';
 import { useSession } from '../../session/context.ts';
@@ -57,7 +58,7 @@ export function Example({ text, label, onRun, onEdit, file, solution = [] }: Exa
           </Button>
         )}
       </small>
-      <pre>{text.trimEnd()}</pre>
+      <pre>{subtitled(text.trimEnd())}</pre>
     </section>
   );
 }

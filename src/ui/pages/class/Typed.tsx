@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { subtitled } from '../../../words/output.ts';
 import { plain } from '../../features/terminal/paint.ts';
 import { STUDENT } from '../../lessons/teach/text.ts';
 import { useSession } from '../../session/context.ts';
@@ -16,7 +17,7 @@ export function Typed({ terminal }: { readonly terminal: string }) {
     const timer = setInterval(async () => {
       const { from = 0, text = '' } = (await session.source.query({ ask: 'terminal', id: terminal, since })) ?? {};
       since = text === '' ? 0 : Math.max(0, from + text.length - MOST_CHARS);
-      setShown(plain(text));
+      setShown(subtitled(plain(text)));
     }, LOOK_MS);
     return () => clearInterval(timer);
   }, [session, terminal]);

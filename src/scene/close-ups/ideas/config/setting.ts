@@ -1,6 +1,7 @@
 /** The one setting that is shown: its value in the cluster, and each copy of it in a container. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { containerName } from '../../../kit/sheet/opened-pod.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -100,7 +101,9 @@ export function lineOf({ value: wanted, copies, isHidden }: Setting, value: stri
   const own = value.split('\n');
   const others = copies.flatMap((one) => (one.value === undefined ? [] : [one.value.split('\n')]));
   const differing = lines.findIndex((line, i) => others.some((other) => other[i] !== line));
-  const line = (own[Math.max(0, differing)] ?? '').trim().split(/\s+/);
+  const line = translatedOutput(own[Math.max(0, differing)] ?? '')
+    .trim()
+    .split(/\s+/);
   const isPart = line.length > 4 || value.trim().includes('\n');
   return `${line.slice(0, 4).join(' ')}${isPart ? ' …' : ''}` || '""';
 }

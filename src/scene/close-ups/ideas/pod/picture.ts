@@ -1,4 +1,5 @@
 import type { Pod, Volume } from '../../../../model/api/generated/types.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, clamp, columns, inset, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { wasTried } from '../../../kit/sheet/controls.ts';
@@ -249,7 +250,7 @@ function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, a
     [
       box(area, { fill: BAD_SURFACE, stroke: BAD }),
       text(point(x, cause ? y - 3 - 11 * lines : y), heading, { ...style, size: BODY, isBold: true }),
-      text(point(x, y + 12), cause && exitCode !== undefined ? TEXT.lastLine(cause) : cause, {
+      text(point(x, y + 12), cause && exitCode !== undefined ? TEXT.lastLine(translatedOutput(cause)) : cause, {
         ...style,
         lines,
         colour: INK,

@@ -2,6 +2,7 @@
 
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { traitsOf } from '../../../../model/objects/kinds.ts';
+import { aroundName } from '../../../../words/around-name.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, INK, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
@@ -86,7 +87,7 @@ interface PlacedChild {
 
 export function addChildren(sheet: Sheet, parent: string, children: readonly Child[], canDelete: boolean): void {
   const area = sheet.by(rect(340, 14, 614, 316), rect(6, 420, 468, 236));
-  sheet.backdrop('children', grouping(area, TEXT.childrenOf, parent));
+  sheet.backdrop('children', grouping(area, aroundName(TEXT.childrenOf), parent));
   const room = rect(area.x + 14, area.y + sheet.by(88, 56), area.width - 28, area.height - sheet.by(96, 64));
   const all = children.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const isDeletable = ({ key, state }: Child): boolean =>

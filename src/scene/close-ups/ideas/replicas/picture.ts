@@ -2,6 +2,7 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
+import { aroundName } from '../../../../words/around-name.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { point, rect } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';
@@ -35,7 +36,7 @@ function draw(sheet: Sheet): void {
   const key = keyIn(object);
   // A Service does not contain what its controller counts.
   const { of = 'pods', actual = 0 } = loop.comparison ?? {};
-  const owner = object.kind === 'Deployment' ? TEXT.ofDeployment : object.kind;
+  const owner = object.kind === 'Deployment' ? aroundName(TEXT.ofDeployment) : object.kind;
   const [kind, name] = loop.app ? [owner, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
   sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
     label: `${object.kind} ${object.metadata.name}`,

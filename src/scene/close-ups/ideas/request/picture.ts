@@ -3,6 +3,7 @@
 import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
 import { isGood } from '../../../../model/traffic/served.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';
@@ -155,7 +156,7 @@ function addTerminal(sheet: Sheet, trip: Trip): void {
       button(sheet, 'send', point(right(terminal) - 14, at.y), TEXT.send, asking, { isPrimary: true, align: 'end' });
     return;
   }
-  const body = last.body?.split('\n')[0]?.trim();
+  const body = translatedOutput(last.body?.split('\n')[0]?.trim() ?? '');
   const isSilent = last.status === undefined && last.failure?.because !== 'no-name' && !sheet.isNarrow;
   const result = isSilent ? TEXT.unanswered(resultOf(last), last.end === 'lost') : resultOf(last);
   const words = trip.isOutdated ? TEXT.earlier(resultOf(last)) : body ? `${result}: ${body}` : result;

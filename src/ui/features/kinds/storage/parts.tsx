@@ -10,6 +10,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { claimKeyIn } from '../../../../model/pods/why-pod-waits.ts';
 import type { Mirror } from '../../../../replay/mirror/mirror.ts';
+import { aroundName } from '../../../../words/around-name.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import { placeOf } from '../../../session/volumes.ts';
@@ -71,11 +72,12 @@ export function Chain({
 
 function dataOf(volume: PersistentVolume): ReactNode {
   const place = placeOf(volume);
-  if (volume.spec.csi && place) return `${TEXT.diskIn} ${place}`;
+  if (volume.spec.csi && place) return TEXT.diskIn(place);
   if (!volume.spec.hostPath && !volume.spec.local) return TEXT.otherStorage;
+  const [before, after] = aroundName(TEXT.folderOn);
   return place ? (
     <>
-      {TEXT.folderOn} <ObjectLink of={`Node//${place}`} />
+      {before} <ObjectLink of={`Node//${place}`} /> {after}
     </>
   ) : (
     TEXT.anyFolder

@@ -1,6 +1,7 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
 import type { LineSummary } from '../../../../model/protocol/ran-line.ts';
 import { commandLine, outputLine, type PrintedLine } from '../../../../model/steps/printed-lines.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { rowsOfLine } from '../../../lessons/player/printed-rows.ts';
 
 export interface Row {
@@ -33,7 +34,7 @@ export function allRowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
   const isMarked = ({ text, isError }: PrintedLine): boolean =>
     mark === undefined ? isError === true || TROUBLE.test(text) : text.includes(mark);
   const endOutput = (): void => {
-    const texts = narrowed(output.map(({ text }) => text));
+    const texts = narrowed(output.map(({ text }) => translatedOutput(text)));
     rows.push(...output.map((line, i): Row => ({ kind: 'output', text: texts[i] ?? '', isMarked: isMarked(line) })));
     output = [];
   };

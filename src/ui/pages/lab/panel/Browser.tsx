@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { translatedOutput } from '../../../../words/output.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
 import { type Answer, addressesIn, browse, browserStore } from './browse.ts';
@@ -73,7 +74,11 @@ function Answered({ answer }: { readonly answer: Answer }): ReactNode {
     <>
       {node !== undefined && <p className={styles.choices}>{TEXT.browser.atNode(node)}</p>}
       {!status.startsWith('2') && <p className={styles.failure}>{status}</p>}
-      {isHtml ? <iframe title={TEXT.browser.page} sandbox="" srcDoc={LOADS_NOTHING + body} /> : <pre>{body}</pre>}
+      {isHtml ? (
+        <iframe title={TEXT.browser.page} sandbox="" srcDoc={LOADS_NOTHING + body} />
+      ) : (
+        <pre>{translatedOutput(body)}</pre>
+      )}
     </>
   );
 }

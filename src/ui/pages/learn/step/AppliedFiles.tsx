@@ -1,5 +1,6 @@
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import type { Files } from '../../../../model/steps/steps.ts';
+import { subtitled } from '../../../../words/output.ts';
 import styles from './tools.module.css';
 
 /** The files that a stop is about to apply, so that the reader knows what is asked for. */
@@ -13,7 +14,7 @@ export function AppliedFiles({ stop, files = {} }: { readonly stop: Stop; readon
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard.
         <section key={name} className={styles.file} aria-label={name} tabIndex={0}>
           <b>{name}</b>
-          <pre>{text.replace(/^#.*\n/gm, '').trim()}</pre>
+          <pre>{subtitled(text.replace(/^#.*\n/gm, '').trim())}</pre>
         </section>
       ),
   );
