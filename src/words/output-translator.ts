@@ -46,6 +46,14 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
     readonly source: string;
   }
 
+  interface Found {
+    readonly words: string;
+    /** The whole line, with those words in the place of the English. */
+    readonly line: string;
+    /** Nothing in the line is a program's output. */
+    readonly isOurs: boolean;
+  }
+
   const patternsOf = (table: Phrases, isOfApp: boolean, start: string): Pattern[] =>
     Object.entries(table)
       .filter(([english, translation]) => translation !== '' && translation !== english)
@@ -71,7 +79,7 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
     return inLines.filter(({ literals }) => literals.every((literal) => text.includes(literal)));
   };
 
-  function find(line: string, patterns: readonly Pattern[]) {
+  function find(line: string, patterns: readonly Pattern[]): Found | undefined {
     if (line.length > LONGEST_LINE) return undefined;
     for (const { isOfApp, literals, names, translation, source } of patterns) {
       const match = literals.every((literal) => line.includes(literal)) && new RegExp(source).exec(line);
