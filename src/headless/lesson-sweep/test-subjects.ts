@@ -6,6 +6,7 @@ import { guidanceOf, hidesEarlierCommands, narrowingAt } from '../../lessons/for
 import { usedAt } from '../../lessons/format/used-objects.ts';
 import type { Flaw } from '../../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
+import { isCountedBy } from '../../lessons/review/subjects.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isAddOn } from '../../model/apps/add-ons.ts';
 import { isInEveryNamespace, isSystemKey, keyIn, splitKey } from '../../model/objects/keys.ts';
@@ -36,8 +37,8 @@ interface Moment {
 }
 
 interface Seen {
-  /** The same for the objects that are drawn, and for their owners. */
-  readonly objects: ReadonlyMap<string, string>;
+  /** The objects that are drawn, and their owners. */
+  readonly objects: readonly KubernetesObject[];
   readonly look: string;
 }
 
@@ -87,7 +88,7 @@ export class SubjectCheck implements Observer {
     const listed = objectsAt(lesson, index) ?? [];
     const flawsSoFar = (): Flaw[] =>
       Object.keys(ROOMS)
-        .map((device) => flawsOn(device, moments, { stop, listed, isMap: isLessonMap(view) }))
+        .map((device) => flawsOn(device, moments, { stop: filled(stop, names), listed, isMap: isLessonMap(view) }))
         .find((own) => own.length > 0) ?? [];
     look();
     return {
@@ -114,7 +115,7 @@ interface Shown {
 
 function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isMap }: Shown): Flaw[] {
   const pictures = moments.map((moment) => moment.pictures[device] as Seen);
-  const drawn = new Set(pictures.flatMap(({ objects }) => [...objects.keys()]));
+  const drawn = new Set(pictures.flatMap(({ objects }) => objects.map(keyIn)));
   const changed = [...new Set(moments.flatMap(({ objects }) => [...objects.keys()]))].filter(
     (key) => new Set(moments.map(({ objects }) => objects.get(key))).size > 1,
   );
@@ -139,9 +140,8 @@ function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isM
   const subjects = changed.filter((key) => !OF_THE_CLUSTER.test(key) && (!isChosen || isAmong(listed, key)));
   const missing = subjects.filter((key) => !drawn.has(key));
   // A close-up has room for only one of them, or for what they act on.
-  const asked = conditions.flatMap(({ objects }) => objects ?? []);
-  const isAffected = (key: string): boolean => new Set(pictures.flatMap(({ objects }) => objects.get(key) ?? [])).size > 1;
-  const hasOne = missing.length < subjects.length || [...drawn].some((key) => isAmong(asked, key) || isAffected(key));
+  const hasCounted = pictures.some(({ objects }) => objects.some((object) => isCountedBy(conditions, object)));
+  const hasOne = hasCounted || missing.length < subjects.length;
   if (missing.length > 0 && (isMap || !hasOne))
     flaws.push(['view', `On ${device}, the picture lacks what the solution changes: ${missing.join(', ')}`]);
 
@@ -175,7 +175,7 @@ function writtenOf(object: KubernetesObject): string {
 }
 
 /** A close-up whose address names an object is a picture of it, whatever its boxes are called. */
-function drawnIn(state: ClusterState, boxes: readonly Box[], view: string): Map<string, string> {
+function drawnIn(state: ClusterState, boxes: readonly Box[], view: string): KubernetesObject[] {
   const keys = boxes.flatMap(({ id, aliases = [], pods = [], selects }) => [
     id,
     ...aliases,
@@ -184,7 +184,7 @@ function drawnIn(state: ClusterState, boxes: readonly Box[], view: string): Map<
     ...(selects?.type === 'machine' ? [`Node//${selects.name}`] : []),
   ]);
   const objects = objectsOf(state, [view.split('/').slice(2).join('/'), ...keys]);
-  return new Map(objects.flatMap((one) => [one, topOwnerOf(state, one)]).map((one) => [keyIn(one), writtenOf(one)]));
+  return objects.flatMap((one) => [one, topOwnerOf(state, one)]);
 }
 
 /**

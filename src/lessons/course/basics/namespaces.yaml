@@ -224,6 +224,7 @@ stops:
 
   - name: 'Puzzle: the empty shelves'
     view: idea/cluster
+    objects: [Deployment, Pod, Service]
     shop: false
     edit: config.yaml
     mark: STOCK_HOST

@@ -96,7 +96,7 @@ stops:
   - name: Empty a node
     choices: { cards: own }
     view: idea/cluster
-    show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, containerd]
+    show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, containerd, status]
     prepare:
       - heal: all
       - sh reset.sh app.yaml

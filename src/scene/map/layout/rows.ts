@@ -107,11 +107,14 @@ export function placeRows(
     return lack > 0 && cells > least ? lowered(Math.max(least, cells - Math.ceil(lack / count)), least, form) : rows;
   };
   const forms = count > MOST_ROOMY ? [] : (['whole', 'lean'] as const);
+  // A lesson's shelf does not take a row's objects, so its pods get smaller before those go.
+  const keepsChips = contents.parts.has('all-objects') && contents.rows.some(({ chips }) => chips.length > 0);
   for (const form of forms) {
-    const spare = spareWith(at(CELLS.least, form));
+    const least = form === 'whole' && keepsChips ? CELLS.thinnest : CELLS.least;
+    const spare = spareWith(at(least, form));
     if (spare < 0 && (count > 1 || form === 'whole')) continue;
     // A row with many chips is higher than its pods need, so the others may get more than an equal share.
-    let cells = clamp(CELLS.least + Math.floor(spare / count), CELLS.least, most);
+    let cells = clamp(least + Math.floor(spare / count), least, most);
     while (cells + 4 <= most && spareWith(at(cells + 4, form)) >= 0) cells += 4;
     return lowered(cells, hasRoomForNamesBeside(sheet, contents, room) ? CELLS.least : CELLS.withWords, form);
   }
