@@ -55,7 +55,7 @@ export function StepSheet({
       </div>
       {!hasPicture(sheet.stop) && sheet.stop.example && <pre>{subtitled(sheet.stop.example.trimEnd())}</pre>}
       {Object.entries(sheet.files ?? {}).map(([file, text]) => (
-        <pre key={file}>{`# ${file}\n${text.trimEnd()}`}</pre>
+        <pre key={file}>{`# ${file}\n${subtitled(text.trimEnd())}`}</pre>
       ))}
       <div>
         {scene && <SceneImage scene={scene} label={TEXT.picture(name)} />}

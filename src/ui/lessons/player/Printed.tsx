@@ -15,9 +15,14 @@ interface PrintedProps {
 /** Commands of a lesson and what they printed; a `sleep` is shown as the time that it let pass. Output that has `mark` stands out. */
 export function Printed({ lines, mark, label = TEXT.printed }: PrintedProps) {
   if (lines.length === 0) return null;
-  const rows = lines.flatMap(rowsOfLine).map(({ kind, text }) => {
+  const rows = lines.flatMap(rowsOfLine).map(({ kind, text }, i, all) => {
     if (kind !== 'output') return row(kind, textOfRow({ kind, text }));
-    return row(/\S {3}/.test(text) ? 'table' : kind, subtitled(text), mark !== undefined && text.includes(mark));
+    const before = all[i - 1]?.kind === 'output' ? all[i - 1]?.text : '';
+    return row(
+      /\S {3}/.test(text) ? 'table' : kind,
+      subtitled(text, before),
+      mark !== undefined && text.includes(mark),
+    );
   });
   return createElement(
     'section',

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Task } from '../../../../lessons/format/lesson.ts';
 import type { TaskMark } from '../../../../lessons/format/tasks.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { useOffScript } from '../../../lessons/player/off-script.ts';
@@ -50,7 +51,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
   return (
     <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'}>
       <Said text={text} />
-      {error && <samp>{error}</samp>}
+      {error && <samp>{translatedOutput(error)}</samp>}
       {!isHomework && task.hints?.some((hint) => hint.rewind && text.endsWith(hint.text)) && <StartAgain />}
     </div>
   );

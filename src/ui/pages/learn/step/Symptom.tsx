@@ -3,6 +3,7 @@ import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
 import { point } from '../../../../scene/kit/geometry.ts';
 import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
 import { person } from '../../../../scene/kit/sheet/shapes.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { code } from '../../../kit/Prose.tsx';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { stopDataNow } from '../../../lessons/player/store.ts';
@@ -37,7 +38,9 @@ export default function Symptom({ command }: { readonly command: string }) {
           {TEXT.goal.tries} {code(command)}
         </span>
         <samp data-table={/^NAME {2}/m.test(output ?? '')}>
-          {output === '' ? TEXT.goal.noOutput : output?.split('\n').slice(-LINES_SHOWN).join('\n')}
+          {output === ''
+            ? TEXT.goal.noOutput
+            : translatedOutput((output ?? '').split('\n').slice(-LINES_SHOWN).join('\n'))}
         </samp>
       </p>
     </div>

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
+import { translatedOutput } from '../../../../words/output.ts';
 import { plain } from '../../../features/terminal/paint.ts';
 import { TerminalCoach } from '../../../features/terminal/TerminalCoach.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
@@ -253,7 +254,7 @@ function Result({ onOpen }: { onOpen(): void }) {
       data-warns={output.includes('Warning:')}
       onClick={onOpen}
     >
-      <samp>{output || '…'}</samp>
+      <samp>{translatedOutput(output) || '…'}</samp>
     </button>
   );
 }
@@ -274,7 +275,7 @@ function LastOutput({ onOpen }: { onOpen(): void }) {
       data-warns={output.includes('Warning:')}
       onClick={onOpen}
     >
-      <samp>{output}</samp>
+      <samp>{translatedOutput(output)}</samp>
     </button>
   );
 }
