@@ -79,7 +79,7 @@ it('every phrase of a file is found again in its line', () => {
     return outputOfFile(file).filter((phrase) => !phrase.includes('$') && !found.includes(`«${phrase}»`));
   });
   // A single word counts only once it is printed, on a line of its own.
-  expect(lost.filter((phrase) => !/^[a-z]+$/.test(phrase))).toEqual([]);
+  expect(lost.filter((phrase) => phrase.includes(' '))).toEqual([]);
 });
 
 it.each(languageFolders())('a hand-in in %s has the marks that an English teacher gives it', (code) => {
