@@ -33,11 +33,13 @@ export function markLines(view: EditorView, text: string | undefined): undefined
 }
 
 /** Pastes below the first field whose line has a text, or else at the end. It never pastes the same twice. */
-export function pasteBelow(view: EditorView, text: string, lines: string): void {
+export function pasteBelow(view: EditorView, text: string | undefined, lines: string): void {
   const { doc } = view.state;
   if (doc.toString().includes(lines.split('\n')[0] ?? '')) return;
-  const marked = doc.lineAt(startsOf(doc, text)[0] ?? doc.length);
-  const depth = Math.max(0, marked.text.search(/[^ -]/));
+  const marked = doc.lineAt(
+    (text === undefined ? undefined : startsOf(doc, text)[0]) ?? doc.toString().trimEnd().length,
+  );
+  const depth = text === undefined ? 0 : Math.max(0, marked.text.search(/[^ -]/));
   let last = marked.number;
   while (last < doc.lines && doc.line(last + 1).text.search(/[^ -]/) > depth) last++;
   const { to } = doc.line(last);

@@ -63,6 +63,7 @@ const LOOK = EditorView.theme({
   '&.cm-editor.cm-editor .cm-panels': { display: 'block' },
   '.offers, .keys': { display: 'flex', gap: '0.375rem', height: '2.75rem', padding: '0 0.5rem' },
   '.offers': { marginTop: '0.25rem', overflowX: 'auto', scrollbarWidth: 'none' },
+  '.offers:empty': { display: 'none' },
   '.offers button, .keys button': { minWidth: '2.75rem', border: '0', background: 'none', color: 'var(--ink)' },
   '.offers button': {
     flex: 'none',

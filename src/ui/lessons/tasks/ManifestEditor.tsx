@@ -18,6 +18,7 @@ import { offerRepair, repairHelp } from '../../features/editor/repair-help.ts';
 import { scrollToLineAt } from '../../features/editor/scroll.ts';
 import { runInTerminal } from '../../features/terminal/run.ts';
 import { Button } from '../../kit/Button.tsx';
+import { TOUCH, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonStore } from '../player/store.ts';
@@ -81,6 +82,7 @@ interface FileProps {
 
 function File({ file: { name, text, original, edition }, isShown, isBrief, mark }: FileProps) {
   const [state, setState] = useState<FileState>();
+  const isTouch = useMedia(TOUCH);
   const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView>();
@@ -122,9 +124,10 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
   );
   useEffect(() => view && markLines(view, mark), [view, mark]);
   useEffect(() => {
-    const canInsert = view !== undefined && mark !== undefined && original.includes(mark);
+    // Without a marked line the reader copies the example, which is too much to ask on a touch screen.
+    const canInsert = view !== undefined && (mark === undefined ? isTouch : original.includes(mark));
     noteDraft(session, name, { insert: canInsert ? (lines) => pasteBelow(view, mark, lines) : undefined });
-  }, [session, name, view, mark, original]);
+  }, [session, name, view, mark, original, isTouch]);
   useEffect(() => view && keepCursorInSight(view), [view]);
   return (
     <div className={styles.file} hidden={!isShown}>

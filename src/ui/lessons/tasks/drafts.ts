@@ -10,7 +10,7 @@ export interface Draft {
   readonly editedAfter?: string;
   /** The editor's sentence about a mistake that it can correct. */
   readonly mistake?: string;
-  /** Pastes lines below the marked one, if there is one. */
+  /** Pastes lines below the marked one. Without that, a touch screen pastes them at the end. */
   readonly insert?: (lines: string) => void;
 }
 

@@ -70,6 +70,8 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const { tab, setTab, run, element, mark: marked, isSplit, isDocked, turn } = tools;
   const { goal } = stop;
   const files = isSplit ? [] : editedIn(stop);
+  // Beside the tabs of several files, a phone has room for one icon.
+  const isCrowded = isDocked && files.length > 1;
   const lines = useLastLines(element);
   useInSightWhileGrowing(element);
   const hasBegun = useHasTyped() || tools.task > 0;
@@ -127,16 +129,20 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         areBelow={isDocked}
         extra={
           <>
-            <Button
-              small
-              look="plain"
-              title={TASKS.waitHelp(WAIT_SECONDS)}
-              disabled={isEarlier}
-              onClick={() => void wait(WAIT_SECONDS * 1000)}
-            >
-              {TASKS.wait(WAIT_SECONDS)}
-            </Button>
-            {onAgain && (
+            {!(isCrowded && file) && (
+              <Button
+                small
+                look="plain"
+                icon={isCrowded ? 'clock' : undefined}
+                aria-label={TASKS.wait(WAIT_SECONDS)}
+                title={TASKS.waitHelp(WAIT_SECONDS)}
+                disabled={isEarlier}
+                onClick={() => void wait(WAIT_SECONDS * 1000)}
+              >
+                {isCrowded ? undefined : TASKS.wait(WAIT_SECONDS)}
+              </Button>
+            )}
+            {onAgain && !(isCrowded && !file) && (
               <Button small look="plain" icon="history" label={goal ? TEXT.again : TASKS.again} onClick={onAgain} />
             )}
             {!isDocked && (
