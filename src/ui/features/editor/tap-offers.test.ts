@@ -26,5 +26,6 @@ it('puts what the task names first, without its placeholders and field names', (
 
 it('offers whole labels on an empty line of a selector', () => {
   expect(linesAfter('selector:\n  ')).toEqual(['  app: blog', '  app: shop']);
+  expect(linesAfter('selector:\n  # Which pods?')).toEqual(['  app: blog', '  app: shop']);
   expect(linesAfter('ports:\n  ')).toEqual([]);
 });

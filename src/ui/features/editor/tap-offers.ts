@@ -49,6 +49,9 @@ function fieldsIn(value: unknown, parent = ''): { parent: string; key: string; v
 /** `at` is the end of the line. */
 export function tapOffersAt(text: string, at: number, sources: OfferSources): TapOffer[] {
   const line = text.slice(text.lastIndexOf('\n', at - 1) + 1, at);
+  // A comment on a line of its own stands in for what is missing there.
+  const comment = /^ *(#.*)$/.exec(line)?.[1];
+  if (comment) return tapOffersAt(text.slice(0, at - comment.length) + text.slice(at), at - comment.length, sources);
   const [, head, key = '', value = ''] = /^([ -]*([\w./-]+):)(?: +(.*))?$/.exec(line) ?? [];
   const offers =
     head === undefined
