@@ -45,9 +45,11 @@ export const cutText = (page: Page): Promise<string[]> =>
       // A font's box is higher than its letters.
       const slack = Number.parseFloat(getComputedStyle(element).fontSize) / 3;
       for (let at: Element | null = element; at !== null; at = at.parentElement) {
-        const { overflow, display, position } = getComputedStyle(at);
+        const { overflow, display, position, clipPath } = getComputedStyle(at);
         const box = at.getBoundingClientRect();
-        if (/auto|scroll/.test(overflow) || (display !== 'contents' && box.width <= 1)) break;
+        // What is only for screen readers is hidden on purpose.
+        if (/auto|scroll/.test(overflow) || clipPath === 'inset(50%)' || (display !== 'contents' && box.width <= 1))
+          break;
         const isOutside =
           text.left < box.left - 1 ||
           text.right > box.right + 1 ||
