@@ -3,6 +3,7 @@ import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import { variablesOf } from '../../../lessons/format/variation.ts';
 import { ARCHITECTURE_PARTS, CHAPTERS } from '../../../model/architecture.ts';
 import { filled } from '../../../model/steps/steps.ts';
+import { spaceAfter, withStop } from '../../../words/writing.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Prose } from '../../kit/Prose.tsx';
 import { Bar } from './Bar.tsx';
@@ -64,9 +65,10 @@ export function Cover({ data, lesson }: { readonly data: PageData; readonly less
 }
 
 function Written({ stop: { name, intro = '', question, goal, tasks, outage, say = '' } }: { readonly stop: Stop }) {
+  const answer = withStop(question?.answers.find(({ right }) => right)?.text ?? '');
   const outcome = (
     <p>
-      {question && <b>{question.answers.find(({ right }) => right)?.text}. </b>}
+      {question && <b>{answer + spaceAfter(answer)}</b>}
       <Prose text={say} />
     </p>
   );

@@ -1,7 +1,9 @@
 /** Where the cluster has left the lesson's script, the page says what it has instead, and offers the way back. */
+
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Difference } from '../../../../lessons/format/comparison.ts';
+import { paragraphOf, withStop } from '../../../../words/writing.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { contradictionsOf, sentencesOn } from '../../../lessons/player/contradictions.ts';
 import { Onward } from '../../../lessons/player/Onward.tsx';
@@ -62,7 +64,7 @@ export function Conclusion({ children, onAfresh }: WayBack & { readonly children
       {(right ?? say) && (
         <div className={styles.planned}>
           <small>{OFF_SCRIPT.planned.ending}</small>
-          <Said text={right && `${question?.ask} ${right.text}.`} />
+          <Said text={right && paragraphOf([question?.ask, withStop(right.text)])} />
           <Said text={say} />
         </div>
       )}
