@@ -74,9 +74,17 @@ test.describe('on a phone', () => {
   test('the note on slow motion stands below the picture', { tag: '@long' }, async ({ page }) => {
     await page.goto('learn/deployments.html#3');
     await part(page, 'Pod/').tap();
-    const note = picture(page).locator('small');
-    await expect(note).toBeVisible();
-    expect(await overlap(note, page.locator('.react-flow'))).toBe(false);
+    // The note comes and goes, so it is measured at the moment at which it is found.
+    const stage = await page.waitForFunction(
+      (region) => {
+        const [note, flow] = ['small', '.react-flow'].map((part) =>
+          region?.querySelector(part)?.getBoundingClientRect(),
+        );
+        return note && flow && { roomBelow: note.top - flow.bottom };
+      },
+      await picture(page).elementHandle(),
+    );
+    expect((await stage.jsonValue())?.roomBelow).toBeGreaterThanOrEqual(0);
   });
 
   test('further terminals leave Enter free', { tag: '@long' }, async ({ page }) => {

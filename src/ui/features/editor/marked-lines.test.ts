@@ -9,7 +9,6 @@ it('indents every line of an example in an editor that has no schema', () => {
     dispatch(...specs: TransactionSpec[]) {
       this.state = this.state.update(...specs).state;
     },
-    focus() {},
   };
   pasteBelow(view as unknown as EditorView, 'image:', 'readinessProbe:\n  httpGet:\n    port: 3000\n');
   expect(view.state.doc.toString().split('\n')).toEqual([

@@ -1,6 +1,5 @@
 import { Compartment, StateEffect, type Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
-import { TOUCH } from '../../kit/use-media.ts';
 import { scrollToLineAt } from './scroll.ts';
 import { shifted } from './yaml-tree.ts';
 
@@ -47,6 +46,4 @@ export function pasteBelow(view: EditorView, text: string | undefined, lines: st
   // The editor fits a paste to the schema only once that has loaded, and never in homework.
   const indented = shifted(lines.trimEnd().split('\n'), depth).join('\n');
   view.dispatch(view.state.replaceSelection(indented), { userEvent: 'input.paste', scrollIntoView: true });
-  // A phone's keyboard would hide what was inserted.
-  if (!matchMedia(TOUCH).matches) view.focus();
 }

@@ -126,7 +126,13 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
   useEffect(() => {
     // Without a marked line the reader copies the example, which is too much to ask on a touch screen.
     const canInsert = view !== undefined && (mark === undefined ? isTouch : original.includes(mark));
-    noteDraft(session, name, { insert: canInsert ? (lines) => pasteBelow(view, mark, lines) : undefined });
+    if (!canInsert) return noteDraft(session, name, { insert: undefined });
+    const insert = (lines: string): void => {
+      pasteBelow(view, mark, lines);
+      // A phone's keyboard would hide what was inserted.
+      if (!isTouch) view.focus();
+    };
+    noteDraft(session, name, { insert });
   }, [session, name, view, mark, original, isTouch]);
   useEffect(() => view && keepCursorInSight(view), [view]);
   return (
