@@ -12,7 +12,7 @@ export const ONWARD = pattern`^(${say('lesson.goOn')}|${say('lesson.finish')})$`
 
 const MORE_HELP = pattern`^(${say('tasks.hint')}|${say('tasks.anotherHint')}|${say('tasks.solution')})$`;
 
-export const picture = (page: Page): Locator => page.getByRole('region', { name: say('learn.cluster') });
+export const picture = (page: Page): Locator => page.getByRole('region', { name: say('learn.cluster'), exact: true });
 
 /** The ticks of a step with several tasks, while that one is open. */
 export const openTask = (page: Page, place: number | RegExp): Locator =>
