@@ -2,7 +2,7 @@ import { componentOf } from './machines/address.ts';
 import { WORKLOAD_KINDS } from './objects/kinds.ts';
 import { type Beat, involvedIn } from './protocol/story.ts';
 
-/** What `idea/cluster` adds to its nodes and pods where a lesson's `show` names it. */
+/** What the map adds to its nodes and pods where a lesson's `show` names it. */
 export const MAP_DETAILS = ['calls', 'capacity', 'storage', 'addresses', 'versions', 'status'] as const;
 
 /** The API server, and the parts that have a wire to it in the control plane. */

@@ -62,7 +62,7 @@ export class SubjectCheck implements Observer {
     const narrow = narrowingAt(lesson, index, entry);
     const usedIn = usedAt(lesson, index, entry);
     const focus = {
-      guided: guidanceOf(stop),
+      guided: guidanceOf(filled(stop, names)),
       only: shownAt(lesson, index),
       choices: stop.choices,
       commandsFrom: hidesEarlierCommands(stop) ? entry.at : undefined,

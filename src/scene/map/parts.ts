@@ -1,7 +1,7 @@
 /** What the map shows besides nodes and pods. Layers, a lesson's `show` and the first visit all come down to these. */
 
 import type { MapLayer } from '../../model/map-layers.ts';
-import { showsPart } from '../../model/shown-parts.ts';
+import { MAP_DETAILS, showsPart } from '../../model/shown-parts.ts';
 
 export const AGENTS = ['kube-proxy', 'kubelet', 'containerd', 'cni'] as const;
 
@@ -80,6 +80,7 @@ export function partsOfLayers(layers: readonly MapLayer[], only?: readonly strin
   for (const part of [...COMPONENT_PARTS, 'users'] as const) if (!showsPart(only, part)) parts.delete(part);
   // The users imply kube-proxy only together with its rules.
   if (only && !only.includes('kube-proxy') && !parts.has('rules')) parts.delete('kube-proxy');
+  for (const detail of MAP_DETAILS) if (only?.includes(detail)) parts.add(detail);
   if (only?.includes('cloud')) parts.add('absent');
   if (showsPart(only, 'control-planes')) parts.add('control-planes');
   return parts;

@@ -171,6 +171,7 @@ stops:
     say: The branch has the new version, and its own settings.
 
   - name: Somebody else's chart
+    objects: [used]
     speed: 5
     prepare:
       - helm repo add orrery https://charts.orrery.example

@@ -152,6 +152,7 @@ stops:
 
   - name: Sensible defaults
     view: idea/cluster
+    show: [workers, users, objects]
     edit: defaults.yaml
     mark: defaultRequest
     speed: 2

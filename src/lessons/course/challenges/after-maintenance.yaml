@@ -40,7 +40,7 @@ stops:
       - kubectl delete pods -l app=$app
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
-    show: [workers, users, services]
+    show: [workers, users, workloads, services]
     assumes: { say: [nodes, placement] }
     intro: The workers were serviced last night, and `$app` is still down. The work on `$node` is not finished, so that node must stay empty.
     goal:

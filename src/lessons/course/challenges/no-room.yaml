@@ -44,7 +44,7 @@ stops:
       - kubectl set resources deployment $app --requests=$resource=$wrong
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
-    show: [workers, users, services]
+    show: [workers, users, workloads, services]
     assumes: { say: [nodes] }
     intro: Somebody gave `$app` a small resource request. Now none of its pods is running. They should keep a request.
     goal:

@@ -16,7 +16,7 @@ stops:
   - name: An address for each pod
     view: map
     choices: { layers: 'components,rules' }
-    show: [workers, containerd, cni]
+    show: [workers, containerd, cni, addresses]
     intro: Nobody can visit your shop without an address. Before a pod’s first container starts, containerd calls the node’s network plugin. The interface for that call is named CNI.
     docker: The plugin does the job of Docker’s bridge network, but across computers.
     button: Start the shop

@@ -42,7 +42,7 @@ stops:
   - name: One address, three pods
     view: map
     choices: { layers: 'traffic,components,rules' }
-    show: [apiserver, workers, kube-proxy, users]
+    show: [apiserver, workers, kube-proxy]
     touch: [scale-up/Deployment/default/shop]
     prepare:
       - apply: shop.yaml
@@ -60,6 +60,7 @@ stops:
     notes: Mention that these are iptables or nftables rules in the node’s kernel.
 
   - name: Stop it
+    show: [apiserver, workers, kube-proxy, users]
     choices: { layers: 'traffic,components,rules' }
     prepare:
       - kubectl scale deployment shop --replicas=3
@@ -121,6 +122,7 @@ stops:
     say: Each node uses the last rules that it got. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
 
   - name: Catching up
+    show: [apiserver, workers, kube-proxy]
     choices: { layers: 'traffic,components,rules' }
     touch: [switch/kube-proxy@kind-worker]
     prepare:
@@ -143,6 +145,7 @@ stops:
 
   - name: Whose turn is it?
     view: idea/rules/Service/default/shop
+    show: [apiserver, workers, kube-proxy, users]
     prepare:
       - heal: all
       - kubectl scale deployment shop --replicas=3

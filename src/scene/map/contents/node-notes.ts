@@ -81,7 +81,12 @@ export function taintsOf(nodes: readonly Node[]): Note | undefined {
   const keys = [...new Set(nodes.flatMap(({ spec }) => spec?.taints ?? []).map(({ key }) => key.replace(/.*\//, '')))];
   if (keys.length === 0) return undefined;
   const short = keys.length > 1 ? TEXT.capacity.taintCount(keys.length) : undefined;
-  return { words: TEXT.capacity.taints(keys.length, keys.join(', ')), short, colour: WARN };
+  return {
+    words: TEXT.capacity.taints(keys.length, keys.join(', ')),
+    short,
+    shortest: SHARED.node.tainted,
+    colour: WARN,
+  };
 }
 
 function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
