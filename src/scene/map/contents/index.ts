@@ -177,7 +177,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       shown,
       notes: parts.has('causes') ? notesOf(sheet, row, allCalls) : [],
       aside: asides.get(row),
-      chips: chipsOf(state, wanted, row, others, ownEntrances),
+      // A lesson that shows CoreDNS is not about its permissions and its priority.
+      chips: row.isSystem && focus.isNarrowed ? [] : chipsOf(state, wanted, row, others, ownEntrances),
       isSelected: selectedRows.includes(row),
       isNamed,
       stepsBack: litRows.some(({ isSystem }) => !isSystem) && !litRows.includes(row) && !hasFault,
