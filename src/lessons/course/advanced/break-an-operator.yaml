@@ -648,7 +648,7 @@ stops:
     speed: 2
     prepareReason: The last Shop is gone, so its operator makes way for yours.
     assumes: { intro: [my-operator] }
-    intro: These files make `my-operator` turn a Note into a ConfigMap. Turn the first four into your own idea, such as a Database or a nightly Report.
+    intro: These files make `my-operator` turn a Note into a ConfigMap. Adapt the first four to your own idea, such as a Database or a nightly Report.
     tasks:
       - text: In `crd.yaml`, name your kind and its fields, and apply. Common types are `string`, `integer` and `boolean`.
         until: { objects: CustomResourceDefinition, where: { spec.names.kind: { not: Note } }, count: 2.. }
@@ -735,7 +735,7 @@ stops:
                 # networking.k8s.io: ingresses,
                 #   networkpolicies
           - kubectl apply -f role.yaml
-      - text: In `code.yaml`, change `watches`, return your children, and apply. For a new kind of child, type `const child = ` and press Ctrl-Space.
+      - text: In `code.yaml`, change `watches`, return your children, and apply. For a new kind of child, type `const child = ` and, on a keyboard, press Ctrl-Space.
         afterPrevious: true
         told: [my-operator, report]
         until:
@@ -774,7 +774,7 @@ stops:
     edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
     speed: 2
     prepareReason: The kind Note was only an example.
-    intro: A template could fill in fields too. An operator can also decide which children should exist.
+    intro: So far, your code only fills in fields. An operator can also decide which children should exist.
     tasks:
       - text: Give your kind a `boolean` field named `paused`. Set it to `true` in your object, and apply both files.
         until:

@@ -98,7 +98,7 @@ stops:
       ask: A canary without probes begins to answer with errors. What does Kubernetes do?
       answers:
         - text: It stops sending it requests
-          reply: A Service never reads the answers. Only a failing readiness probe would do that.
+          reply: A Service never reads the answers. Only a failing readiness probe would stop the requests.
           happens: { endpoints: shop, count: 3 }
         - text: It does not notice anything
           right: true

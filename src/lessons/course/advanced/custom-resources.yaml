@@ -164,7 +164,7 @@ stops:
       - wait: { requests: answered, count: 4.. }
     edit: shop.yaml
     assumes: { intro: [shop], say: [shop] }
-    intro: Your shop needed a Deployment and a Service. Twenty more towns want one, and you would rather write six lines for each.
+    intro: Your shop needed a Deployment and a Service. Twenty more towns want a shop, and you would rather write six lines for each.
     tasks:
       - text: Apply the file, and see what the cluster makes of it.
         until: { output: no matches for kind }
@@ -249,7 +249,7 @@ stops:
     speed: 2
     prepareReason: The Shop asks for two replicas again, which the schema allows.
     assumes: { say: [shop] }
-    intro: An operator is a controller for a custom kind. It is an ordinary pod, with code that watches Shops and permission to create their parts.
+    intro: An operator is a controller for a custom kind. It is an ordinary pod, with code that watches Shops, and with permission to create their parts.
     tasks:
       - text: Scroll through the operator's parts, and apply them.
         told: [controller, code]
@@ -288,7 +288,7 @@ stops:
           happens: [{ objects: Shop/berlin }, { objects: Service/berlin }]
       evidence: { text: 'The operator saw that a child was missing, and created it.' }
     tasks:
-      - text: In the picture, click the bin on the Service to delete it.
+      - text: In the picture, press the bin on the Service to delete it.
         told: [berlin]
         until: { objects: Service/berlin, are: new, where: { metadata.ownerReferences.0.kind: Shop } }
         solution: [kubectl delete service berlin]

@@ -146,7 +146,7 @@ stops:
         touch: false
         until: { objects: Node/kind-worker, where: { spec.unschedulable: true } }
         solution: [kubectl cordon kind-worker]
-      - text: Click the agent's pod on the node `kind-worker` to delete it.
+      - text: In the picture, delete the agent's pod on the node `kind-worker`.
         afterPrevious: true
         told: all
         until:
@@ -154,7 +154,7 @@ stops:
           - { pods: app=log-agent, node: kind-worker, are: ready }
           - { strict: true, objects: Node/kind-worker, where: { spec.unschedulable: true } }
         solution: [kubectl delete pod $pod]
-    say: A cordon is a taint, and the pods of a DaemonSet get a toleration for it automatically.
+    say: A cordon adds a taint, and the pods of a DaemonSet get a toleration for it automatically.
 
   - name: A stronger sign
     speed: 2
@@ -194,7 +194,7 @@ stops:
     prepare:
       - sleep 5
     assumes: { intro: [payment, nodes, placement] }
-    intro: The payment logs are the ones that you need most. Another app gets onto nodes with the taint `gpu` like this.
+    intro: The payment logs are the ones that you need most. This is how another app gets past the taint `gpu`.
     example: |
       spec:
         tolerations:
@@ -236,4 +236,4 @@ stops:
                           image: busybox:1.37
                           command: [sleep, infinity]
           - kubectl apply -f agent.yaml
-    say: No log goes missing now. Agents often leave out the key, which tolerates every taint.
+    say: No log goes missing now. Agents often use `Exists` without a key, to tolerate every taint.

@@ -126,7 +126,7 @@ stops:
           - *budget
         always:
           - holds: { pods: app=shop, are: ready, count: 2.. }
-            broken: Fewer than two pods were ready for a while. A budget protects the shop only from a drain, and only if it exists before the drain starts.
+            broken: Fewer than two pods were ready for a while. A budget holds back only evictions, and it has to exist before the drain starts.
         solution: [kubectl drain kind-worker2 --ignore-daemonsets]
     say: With a budget, a drain takes longer, because each eviction waits for a ready replacement. The shop stays open.
 

@@ -95,7 +95,7 @@ stops:
           - holds: { pods: app=shop, are: ready }
             broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
         solution: [kubectl rollout restart deployment shop]
-    say: A pod was ready the whole time, and still some requests were lost.
+    say: At least one pod was always ready, and still some requests were lost.
     sayIf: { requests: unanswered }
 
   - name: The last seconds of a pod
@@ -161,7 +161,7 @@ stops:
       - text: Apply the file.
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready, where: { spec.containers.0.lifecycle: { exists: true } } }]
         solution: [kubectl apply -f shop.yaml]
-    say: The pod that runs now has the hook. The next release will show whether it helps.
+    say: The new pod has the hook. The next release will show whether it helps.
 
   - name: The next release
     touch: [replace]

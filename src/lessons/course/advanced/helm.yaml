@@ -176,7 +176,7 @@ stops:
     prepare:
       - helm repo add orrery https://charts.orrery.example
     assumes: { intro: [shop] }
-    intro: The shop needs Redis for its baskets. Most charts are written by others, and come from a repository. One named `orrery` has been added with `helm repo add`.
+    intro: The shop needs Redis for its baskets. Most charts are written by others, and come from a repository. The repository `orrery` has been added with `helm repo add`.
     docker: A repository is to charts what Docker Hub is to images.
     example: helm search repo orrery
     tasks:

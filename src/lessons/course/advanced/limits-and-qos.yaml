@@ -165,7 +165,7 @@ stops:
     view: idea/cluster
     mark: QoS
     assumes: { intro: [report, requests], say: [report, requests] }
-    intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits. Burstable is all the rest.
+    intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits, for CPU and memory. Burstable is all the rest.
     question:
       ask: A pod's file sets limits for CPU and memory, and no requests. Which QoS class does it get?
       answers:
@@ -213,7 +213,7 @@ stops:
       - wait: { not: { objects: Node/kind-worker, where: { spec.taints: { has: { key: node.kubernetes.io/memory-pressure } } } } }
     prepareReason: The report has finished, and the shop gets its Deployment back.
     assumes: { intro: [report, shop, requests], say: [report, shop, placement] }
-    intro: The report is done, and the shop is still closed. It uses 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
+    intro: The report is done, and the shop is still closed. It needs 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
     example: |
       image: stock:1
       resources:

@@ -84,7 +84,7 @@ stops:
     assumes: { intro: [report, shop, 3, nodes, placement, requests], say: [nodes] }
     intro: The shop has moved to a cloud, where a Cluster Autoscaler can rent more workers. Each has two CPUs, and the shop almost fills the first.
     question:
-      ask: A Cluster Autoscaler can add nodes with two CPUs. A new pod requests three. What does it do?
+      ask: A Cluster Autoscaler can add nodes with two CPUs. A new pod requests three. What does the autoscaler do?
       answers:
         - text: It adds two nodes
           reply: A pod runs on a single node, so two small ones do not help.
@@ -172,7 +172,7 @@ stops:
           - when: [{ objects: Node, count: 2 }, { objects: Event, where: { message: nodes removed by cluster autoscaler }, count: 0 }]
             text: Deleting a Node does not delete its machine, so you still pay for it. Start this step again.
           - when: { objects: Pod/report, count: 0 }
-            text: Nothing blocks the node's removal now. The Cluster Autoscaler waits for a minute, in case it is needed again.
+            text: Nothing blocks the node's removal now. The Cluster Autoscaler waits for a minute, in case the node is needed again.
           - when: { output: is not replicated }
             text: No controller would replace that pod, so the Cluster Autoscaler does not evict it. The report is finished, and you may delete it.
           - text: The Cluster Autoscaler gives its reasons in its log.

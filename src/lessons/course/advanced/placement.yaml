@@ -167,7 +167,7 @@ stops:
         solution:
           - |-
             kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","operator":"Exists"}]}}}}'
-    say: The toleration only lets the pod in. It is still the label that sends it there.
+    say: The toleration only lets the pod in. It is still the `nodeSelector` that sends it there.
 
   - name: Not all in one basket
     view: idea/cluster
@@ -231,7 +231,7 @@ stops:
           - { pods: app=shop, are: ready, count: 3 }
           - { objects: Deployment/shop, where: { spec.replicas: 4, spec.template.spec.affinity.podAntiAffinity: { exists: true } } }
         solution: [kubectl scale deployment shop --replicas=4]
-    say: The shop survives a failed node, but it can never have more pods than nodes.
+    say: The shop survives a failed node, but it can never run more pods than there are nodes.
 
   - name: Spread them evenly
     edit: shop.yaml

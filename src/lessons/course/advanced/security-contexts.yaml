@@ -115,7 +115,7 @@ stops:
     mark: runAs
     speed: 2
     assumes: { intro: [shop, requests], say: [shop] }
-    intro: Any number but 0 is an ordinary user. A read-only file system also protects the folders that such a user could write to, such as `/tmp`.
+    intro: Root has the user ID 0, and any other ID is an ordinary user. A read-only file system also protects the folders that such a user could write to, such as `/tmp`.
     docker: These are `docker run --user 1000 --read-only`.
     example: |
       securityContext:

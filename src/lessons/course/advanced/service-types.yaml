@@ -87,7 +87,7 @@ stops:
         told: [kubectl get services]
         until: { ran: kubectl get services, strict: true, contains: NodePort }
         solution: [kubectl get services]
-    say: Kubernetes picked a port between 30000 and 32767. Whoever can reach the node can now reach the shop.
+    say: Kubernetes picked a port between 30000 and 32767. Whoever can reach any node can now reach the shop.
 
   - name: A quiet night
     view: idea/entrances/Service/default/shop
@@ -157,13 +157,13 @@ stops:
         - text: Only the address inside the cluster
           reply: The node port stays, because this load balancer sends its customers there.
           happens: { objects: Service/shop, where: { spec.ports.0.nodePort: { exists: false } } }
-        - text: The inner address and the node port
+        - text: The internal address and the node port
           right: true
           happens: [{ reaches: 'http://shop', from: client }, { objects: Service/shop, where: { spec.ports.0.nodePort: { exists: true } } }]
       evidence:
         text: All three callers get in.
     tasks:
-      - text: Change `type` to `LoadBalancer`, apply the file, and watch the cloud build it.
+      - text: Change `type` to `LoadBalancer`, apply the file, and watch the cloud build the load balancer.
         until:
           - { objects: Service/shop, where: { status.loadBalancer.ingress: { exists: true } } }
           - { endpoints: shop }
@@ -200,7 +200,7 @@ stops:
       - users: *internet
       - wait: { requests: ended, count: 2.. }
     assumes: { intro: [shop, client, shop-pods] }
-    intro: 'Your monitoring has to call every pod, not a random one. So `shop-pods` has `clusterIP: None`, which makes it a headless Service.'
+    intro: 'Your monitoring has to call every pod, not a random one. So the Service `shop-pods` has `clusterIP: None`, which makes it headless.'
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=2`.
         told: all

@@ -158,7 +158,7 @@ stops:
     assumes: { intro: [shop], say: [shop] }
     intro: New orders have come in, and the claim has been deleted again! It will be gone as soon as its pod is. With the reclaim policy `Retain`, a disk outlives its claim.
     tasks:
-      - text: Switch on "Keep the disk".
+      - text: Switch on "Keep the disk (Retain)".
         until: { objects: PersistentVolume/$second, where: { spec.persistentVolumeReclaimPolicy: Retain } }
         always:
           - holds: { objects: PersistentVolume/$second }

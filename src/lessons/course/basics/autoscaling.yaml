@@ -138,7 +138,7 @@ stops:
       - kubectl apply -f autoscaler.yaml
       - sleep 60
     assumes: { intro: [shop, requests] }
-    intro: The autoscaler aims for pods that use half of their CPU request. If they use twice that much, it wants twice as many pods.
+    intro: The autoscaler aims for pods that use half of their CPU request. If they use the whole request, it wants twice as many pods.
     tasks:
       - text: In the picture, drag the users to the maximum.
         told: [shop]
@@ -202,7 +202,7 @@ stops:
         told: all
         until: [{ ran: kubectl scale 3, strict: true }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
         solution: [kubectl scale deployment shop --replicas=3]
-    say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will do the same.
+    say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will reset the number of pods.
 
   - name: The rush is over
     touch: [rate]

@@ -101,7 +101,7 @@ stops:
     assumes: { intro: [shop, requests], say: [requests] }
     intro: In the first lesson, deleting one pod closed your shop. See if you can close it now.
     tasks:
-      - text: Click a pod to delete it, and watch the controller.
+      - text: Delete a pod in the picture, and watch the controller.
         told: [shop]
         until:
           - { pods: app=shop, are: new }

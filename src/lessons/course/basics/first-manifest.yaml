@@ -45,7 +45,7 @@ stops:
         told: all
         until: [{ pods: shop, are: ready }, { requests: answered, count: 14.. }]
         solution: [kubectl apply -f shop.yaml]
-    say: Open again! The button ran `kubectl apply -f shop.yaml`. Click any line of the file to see what it means.
+    say: Open again! The button ran `kubectl apply -f shop.yaml`.
 
   - name: The same file again
     edit: shop.yaml
@@ -117,7 +117,7 @@ stops:
             text: '`env` belongs to the container, so it has to begin in the same column as `image`.'
           - when: [{ pods: shop, are: new }, { pods: shop, where: { spec.containers.0.env.GREETING.value: '*' }, count: 0 }]
             text: The new pod has no variable named `GREETING` with a value. Correct the file, delete the pod, and apply again.
-          - text: Press Enter at the end of the last line. `value` has to begin in the same column as `name`.
+          - text: Add a line at the end. `value` has to begin in the same column as `name`.
         solution:
           - write: &sale
               shop.yaml: |

@@ -32,7 +32,7 @@ stops:
     intro: Customers are at the door, but your shop is not running. You have two machines, called nodes, and you manage them with `kubectl`.
     docker: '`docker run -d --name shop orrery/shop:1.0`'
     tasks:
-      - text: Type this command in the terminal, and press Enter.
+      - text: Run this command in the terminal.
         example: kubectl run shop --image=orrery/shop:1.0
         told: [shop]
         until: [{ pods: shop, are: ready, where: { spec.containers.0.image: { oneOf: ['orrery/shop:1.0', 'orrery/shop:1.1'] } } }, { requests: answered, count: 14.. }]
@@ -45,7 +45,7 @@ stops:
             text: That is how Docker does it. In a cluster, you use the `kubectl run` command above.
           - when: { output: '"image" not set', latest: true }
             text: Unlike Docker, kubectl needs `--image=` in front of the image.
-          - text: Click beside the `$` below, and type. This cluster is a model in your browser, so you cannot break anything.
+          - text: Press Run, or type the command after the `$` in the terminal. This cluster is a model in your browser, so you cannot break anything.
         solution: ['kubectl run shop --image=orrery/shop:1.0']
     say: You are open! The cluster chose a node, and started your container there, in a wrapper called a pod. The node names come from "kind", a tool for practice clusters.
 
@@ -68,7 +68,7 @@ stops:
         until: { ran: kubectl logs shop, strict: true }
         hints:
           - when: { output: 'pods "pod" not found', latest: true }
-            text: Only pods have logs, so `logs` needs just the name.
+            text: The command `logs` expects a pod, so it needs just the name.
           - text: With Docker it would be `docker logs shop`.
         solution: [kubectl logs shop]
       - text: Ask the container for its name. Your own command comes after the two dashes.
@@ -174,7 +174,7 @@ stops:
             text: This pod has no variable named `GREETING`. Delete it, and run it again with `--env`.
           - when: [{ pods: all }, { pods: shop, count: 0 }]
             text: Your customers are looking for `shop`. Run the command again, with that name after `run`.
-          - text: The Up arrow brings back your first command. Add `--env="GREETING=Hello"` at its end.
+          - text: Press Edit beside the command, and write `Hello` in place of the dots.
         solution: ['kubectl run shop --image=orrery/shop:1.0 --env="GREETING=We are back!"']
     say: Those are your words on the page, and your customers are back.
 

@@ -3,7 +3,7 @@ revision: 5
 marking: strict
 title: NetworkPolicy
 tagline: Who may talk to whom?
-description: A hacked blog is reading your stock. You build a wall around it, and open gates only for those who need them.
+description: A hacked blog is reading your stock. You build a wall around the stock, and open gates only for those who need them.
 minutes: 7
 parts: [cni, services]
 explainedIn: [cni]

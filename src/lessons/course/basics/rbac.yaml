@@ -114,7 +114,7 @@ stops:
     mark: verbs
     choices: { cell: delete-pods }
     assumes: { intro: [support], say: [support] }
-    intro: Support has found the stuck pod, but may not delete it. A Role lists types of objects under `resources`, and what may be done with them under `verbs`.
+    intro: Support wants to delete a pod that is stuck, but may not. A Role lists types of objects under `resources`, and what may be done with them under `verbs`.
     question:
       ask: You add a verb to a Role that is already bound to an account. When can the account use it?
       answers:

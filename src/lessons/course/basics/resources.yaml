@@ -168,7 +168,7 @@ stops:
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
             text: So close! 3 + 1 would be exactly 4, but the system pods of Kubernetes reserve 0.1 CPUs on each node.
-          - text: Each node has 0.9 CPUs left. Let go of the round handle below that.
+          - text: Each node has 0.9 CPUs left. Drag the round handle to less than that, and let go.
         solution: [kubectl set resources deployment shop --requests=cpu=750m]
       - text: Request `600m` of CPU and `64Mi` of memory for the shop, and apply the file.
         example: |
@@ -443,7 +443,7 @@ stops:
       - sleep 5
     prepareReason: That was the cook, while you were not looking.
     assumes: { intro: [shop, 2, nodes, requests], say: [placement] }
-    intro: The shop needs 2 CPUs, and neither node has that much left. Click a pod to delete it, and its replacement looks for a seat.
+    intro: The shop needs 2 CPUs, and neither node has that much left. Delete a pod in the picture, and its replacement looks for a seat.
     cook:
       taunt: No seat for your shop? What a pity.
       defeat: I never liked this game.

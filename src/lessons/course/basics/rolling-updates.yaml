@@ -382,7 +382,7 @@ stops:
       - sleep 5
     prepareReason: From now on, only one pod at a time may be unavailable.
     assumes: { intro: [shop, '1.0', '1.1', requests] }
-    intro: The release with the price still runs version 1.0. At the start of this lesson, that update closed your shop.
+    intro: The release with the price still runs version 1.0. At the start of this lesson, the update to 1.1 closed your shop.
     tasks:
       - text: Release version 1.1 with kubectl. Keep the price, and keep the shop open.
         told: [shop]

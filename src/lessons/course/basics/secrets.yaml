@@ -60,7 +60,7 @@ stops:
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     assumes: { intro: [shop, requests] }
-    intro: Your shop now takes payments, and cannot start without the key for them. That belongs in a Secret, which is like a ConfigMap for passwords.
+    intro: Your shop now takes payments, and cannot start without its payment key. That key belongs in a Secret, which is like a ConfigMap for passwords.
     tasks:
       - text: Create the Secret with a command, so that no file holds the password. It gets one entry, named `key`.
         example: |
@@ -217,7 +217,7 @@ stops:
                                   name: payment
                                   key: key
           - kubectl apply -f shop.yaml
-      - text: Each key of the Secret is now a file. Read yours.
+      - text: Each entry of the Secret is now a file. Read yours.
         example: kubectl exec deployment/shop -- cat /etc/payment/key
         until: { ran: kubectl exec, strict: true, contains: teapot123 }
         solution: [kubectl exec deployment/shop -- cat /etc/payment/key; echo]

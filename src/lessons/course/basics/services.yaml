@@ -81,7 +81,7 @@ stops:
       - text: Every pod still has its own IP address. Press "Send a request" to call one from the pod `client`.
         until: { ran: kubectl exec, strict: true, contains: Welcome to the shop }
         solution: ['kubectl exec client -- curl -sS -m 3 $ip:8080']
-    say: The shop answered. The client had to know the pod's IP address.
+    say: The pod answered, but the client had to know its IP address.
 
   - name: The pods are replaced
     view: idea/request

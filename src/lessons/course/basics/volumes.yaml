@@ -192,7 +192,7 @@ stops:
           happens: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
       evidence: { text: The new pod has a new folder., view: idea/storage/Deployment/default/shop }
     tasks:
-      - text: Click the shop's pod to delete it, and wait for its replacement.
+      - text: Delete the shop's pod in the picture, and wait for its replacement.
         told: [shop]
         until:
           - { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
@@ -344,7 +344,7 @@ stops:
           happens: [{ pods: baskets-1, are: new }, { file: /data/basket-42, in: baskets-1 }]
       evidence: { text: 'The new pod has the same name, and got the same disk.' }
     tasks:
-      - text: Click the pod `baskets-1` to delete it.
+      - text: Delete the pod `baskets-1` in the picture.
         told: [baskets-1]
         touch: ['Pod/default/baskets-1*']
         until: { pods: baskets-1, are: new, where: { status.conditions.Ready.status: 'True' } }
@@ -367,7 +367,7 @@ stops:
           - { objects: PersistentVolumeClaim/data-baskets-1, are: old }
         hints:
           - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
-            text: Disk 1 was deleted with its claim, and so was a customer's basket. Start this step again.
+            text: The disk of `baskets-1` was deleted with its claim, and so was a customer's basket. Start this step again.
             rewind: true
           - when: [{ pods: baskets-0, are: ready }, { objects: PersistentVolumeClaim/data-baskets-0, are: old }]
             text: The pod has its old disk back. A disk is deleted only with its claim, and only once no pod uses it.

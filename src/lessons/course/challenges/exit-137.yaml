@@ -41,9 +41,9 @@ stops:
       - sleep 3
     view: idea/cluster
     show: [workers]
-    intro: The workers of `$app` in the namespace `$ns` die right after they start. Their command is correct. No pod here may be allowed more than 512Mi of memory.
+    intro: The containers of `$app` in the namespace `$ns` die right after they start. Their command is correct. No pod here may be allowed more than 512Mi of memory.
     goal:
-      text: Both workers keep running, within 512Mi
+      text: Both pods keep running, within 512Mi
       until: { pods: app=$app, namespace: $ns, are: ready, count: 2.. }
       also:
         - &kept
@@ -58,14 +58,14 @@ stops:
           where:
             spec.template.spec.containers.0.resources.limits.memory: { atMost: 512Mi }
             spec.template.spec.containers.0.*.*: { contains: $needs }
-      unmet: The workers run, but they need their original command and a memory limit of at most 512Mi.
+      unmet: The pods run, but they need their original command and a memory limit of at most 512Mi.
       unmetIf:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`, and look at the last state of the container.
           mark: OOMKilled
-        - text: The kernel kills a container that uses more memory than its limit. The request only matters for scheduling. The command says how much this program takes.
+        - text: The kernel kills a container that uses more memory than its limit. The request does not change that. The command says how much this program takes.
         - text: Raise the limit above what the program needs.
       solution:
         - kubectl set resources deployment $app --limits=memory=$enough
@@ -76,7 +76,7 @@ stops:
           - { run: 'kubectl describe pods | grep -m1 -A2 "Last State"', mark: OOMKilled, text: The kernel killed the container for using too much memory. }
           - { run: 'kubectl describe deployment $app | grep -A8 Command', mark: $needs, text: The program takes more than the limit of $limit. }
       wrongFixes:
-        - text: Removing the limit lets one faulty worker take a whole node’s memory.
+        - text: Removing the limit lets one faulty pod take a whole node’s memory.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources/limits"}]'
         - text: A higher request reserves more on the node, but the limit still kills the container.

@@ -49,7 +49,7 @@ stops:
       - wait: { objects: Job/$job, where: { status.conditions.Failed.status: true } }
       - sleep 3
     view: idea/jobs/Job/default/$job
-    intro: The release waits for the Job `$job`, which was created from `job.yaml` in your home directory. It has failed twice.
+    intro: The release waits for the Job `$job`, which was created from `job.yaml` in your home directory. Both of its pods have failed.
     goal:
       text: The Job $job has completed
       until: { objects: Job/$job, where: { status.conditions.Complete.status: true } }

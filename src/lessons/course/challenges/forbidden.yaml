@@ -55,4 +55,4 @@ stops:
           do: ['kubectl create clusterrolebinding $account --clusterrole=cluster-admin --serviceaccount=$ns:$account']
         - text: Binding the Role to all service accounts gives the permission to every pod.
           do: ['kubectl create rolebinding all --role=reader --group=system:serviceaccounts']
-    say: The binding named `default/$account`, which does not exist. `kubectl auth can-i --as` tests a permission without running anything.
+    say: The binding was for the account `default/$account`, which does not exist. `kubectl auth can-i --as` tests a permission without running anything.

@@ -58,7 +58,7 @@ stops:
             spec.template.spec.containers.*.image: { contains: $program }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but they have to reach the Deployment `$app`, with its three replicas, its server and its page.
+      unmet: Requests are answered, but the Deployment `$app` has to serve its page as it did before.
       hints:
         - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'Failed to pull'

@@ -48,7 +48,7 @@ stops:
       hints:
         - text: Run `kubectl describe ingress site`, and compare its backends with `kubectl get services`.
           mark: $app:80
-        - text: An Ingress names a port of the Service, not one of the pods. The controller answers with 503 when a backend has no endpoints.
+        - text: An Ingress names a port of the Service, not a port of the pods. The controller answers with 503 when a backend has no endpoints.
         - text: Use the Service’s port in the Ingress.
       solution:
         - kubectl patch ingress site --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/port/number","value":$port}]'

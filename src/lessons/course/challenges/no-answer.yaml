@@ -75,7 +75,7 @@ stops:
         look: ['label/app*']
         commands:
           - { run: kubectl get service $app -o wide, mark: app=$typo, text: The Service selects a misspelled label. }
-          - { run: kubectl get pods --show-labels, mark: app=$app, text: No pod has that label. }
+          - { run: kubectl get pods --show-labels, mark: app=$app, text: The pods have this label instead. }
       wrongFixes:
         - text: Restarting the pods changes nothing, because the new ones have the same labels.
           do: [kubectl rollout restart deployment $app]

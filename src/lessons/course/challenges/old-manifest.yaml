@@ -56,7 +56,7 @@ stops:
       hints:
         - text: Run `kubectl apply -f app.yaml`, and then `kubectl api-resources | grep deployments`.
           mark: apps/v1
-        - text: Old API versions are removed after a few releases. The current one can also require fields that used to have a default.
+        - text: Beta versions of an API are removed after some releases. The current one can also require fields that used to have a default.
         - text: Use `apps/v1`, and add the selector that it requires. `vi app.yaml` opens the editor.
       solution:
         - sed -i 's|$version|apps/v1|' app.yaml

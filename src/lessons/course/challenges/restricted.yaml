@@ -58,7 +58,7 @@ stops:
       hints:
         - text: Run `kubectl events`, and read the whole message.
           mark: violates PodSecurity
-        - text: Pod Security admission checks pods, not Deployments. The level `restricted` wants four settings in the security context, and the message lists each of them.
+        - text: Pod Security admission rejects pods, not Deployments. The level `restricted` wants four settings in the security context, and the message lists each of them.
         - text: Add the four settings to the container.
       solution:
         - kubectl patch deployment $app -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","securityContext":{"runAsNonRoot":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"seccompProfile":{"type":"RuntimeDefault"}}}]}}}}'

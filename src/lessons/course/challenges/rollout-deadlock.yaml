@@ -40,7 +40,7 @@ stops:
       - sleep 3
     view: idea/rollout/Deployment/$ns/$app
     assumes: { say: [nodes, placement] }
-    intro: The update of `$app` in `$ns` is stuck. Two of its pods must never share a node, and this and later updates have to finish by themselves without taking the app down.
+    intro: The update of `$app` in `$ns` is stuck. No two of its pods may share a node. This update and later ones have to finish by themselves, without taking the app down.
     goal:
       text: Three ready pods with nginx:$tag, one on each worker
       until: { pods: app=$app, namespace: $ns, are: ready, count: 3, where: { spec.containers.0.image: 'nginx:$tag' } }

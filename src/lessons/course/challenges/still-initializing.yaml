@@ -71,6 +71,6 @@ stops:
         - text: Removing the init container lets the app start without its database.
           do:
             - kubectl patch deployment $app --type=json -p '[{"op":"remove","path":"/spec/template/spec/initContainers"}]'
-        - text: A Service named after the Deployment is not the name that the pods look up.
+        - text: A Service named after the Deployment does not have the name that the pods look up.
           do: [kubectl expose deployment $store --port=6379]
-    say: The init container waited for a Service that nobody had created. `kubectl logs` shows an init container only when you name it with `-c`.
+    say: The init container waited for a Service that nobody had created. To read an init container’s log, name it with `-c`.

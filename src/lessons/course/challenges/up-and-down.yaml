@@ -61,7 +61,7 @@ stops:
         - objects: Deployment/$app
           where:
             spec.template.spec.containers.0.*.*: { contains: [printenv $variable, exit 1] }
-      unmet: Requests are answered, but they have to reach the new version, with its start script.
+      unmet: Requests are answered, but the new version has to keep its start script.
       unmetIf:
         - when: { not: *kept }
           text: The Deployment has to keep its three replicas and its page.

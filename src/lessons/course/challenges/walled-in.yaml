@@ -91,4 +91,4 @@ stops:
         - text: An empty rule keeps the policy, but allows everything.
           do:
             - kubectl patch networkpolicy $app --type=merge -p '{"spec":{"ingress":[{}]}}'
-    say: The policy only let in pods with a label that `$caller` lacked. “Refused” means that nothing listens; a timeout often means that packets are dropped.
+    say: The policy only let in pods with a label that `$caller` lacked. “Refused” usually means that nothing listens; a timeout often means that packets are dropped.

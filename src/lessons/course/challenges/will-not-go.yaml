@@ -142,7 +142,7 @@ stops:
       - wait: { logs: app=shop-operator, contains: ERROR, count: 3.. }
     view: idea/cluster
     show: [workers]
-    intro: The Shop `$town` has been deleted, but it is still there, and so are its pods. Its operator has to save the orders before it goes.
+    intro: The Shop `$town` has been deleted, but it is still there, and so are its pods. Its operator has to save the orders before the Shop goes.
     goal:
       text: The Shop is gone, and its orders are saved
       until: { objects: Shop/$town, count: 0 }

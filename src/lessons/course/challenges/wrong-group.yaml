@@ -2,7 +2,7 @@ lesson: 2
 revision: 3
 marking: strict
 title: May scale, but cannot
-description: A Role lists the right verbs and the right resource.
+description: A Role lists the right resources, and scaling is still forbidden.
 topic: security
 difficulty: hard
 domains: [cka/architecture, ckad/configuration]
@@ -37,7 +37,7 @@ stops:
       - sleep 3
     view: idea/cluster
     show: [workers]
-    intro: The user `$user` is on call, and must be able to run `kubectl scale deployment $app --replicas=3` in `$ns`, but not to change anything else of the Deployment. The Role comes from `role.yaml`.
+    intro: The user `$user` is on call, and must be able to run `kubectl scale deployment $app --replicas=3` in `$ns`, but not to change anything else in the Deployment. The Role comes from `role.yaml`.
     goal:
       text: $user can scale $app, and cannot edit it
       until: { succeeds: kubectl scale deployment $app -n $ns --replicas=3 --as=$user }

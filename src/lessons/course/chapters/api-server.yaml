@@ -7,7 +7,7 @@ description: The components of Kubernetes do not give each other orders. They re
 minutes: 7
 parts: [apiserver]
 learned:
-  - Name the checks that every request has to pass.
+  - Name the checks that a request has to pass.
   - Explain how components work together without calling each other.
 commands:
   - { run: kubectl get deployment shop -o yaml, text: Show an object as it is stored }
@@ -102,7 +102,7 @@ stops:
     do:
       - kubectl scale deployment shop --replicas=2
     until: { pods: app=shop, are: placed, count: 2 }
-    say: 'The scheduler asked once to be notified of every change to pods. That open request is a watch, and every component uses them.'
+    say: 'The scheduler asked once to be notified of every change to pods. That open request is a watch, and every component uses watches.'
 
   - name: Cut the scheduler off
     choices: { layers: 'traffic,components' }

@@ -3,7 +3,7 @@ revision: 4
 marking: strict
 title: Cloud controller
 tagline: Who orders a load balancer?
-description: Kubernetes has no load balancers or machines of its own. The cloud controller manager gets both from the cloud provider, and reports back.
+description: Kubernetes has no load balancers or machines of its own. The cloud controller manager orders load balancers from the cloud, and checks which machines still exist.
 minutes: 5
 parts: [cloud]
 learned:

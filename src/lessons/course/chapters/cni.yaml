@@ -72,7 +72,7 @@ stops:
           happens: { pods: app=shop, are: new, where: { status.podIP: $address } }
       evidence: { text: The new pod has a new address. }
     tasks:
-      - text: Click the pod to delete it, and compare the address of the next one.
+      - text: Delete the pod in the picture, and compare the address of the next one.
         told: all
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
         solution: [kubectl delete pods -l app=shop]
@@ -111,7 +111,7 @@ stops:
     do:
       - users: { from: Pod/other/stranger, to: 'http://$address:8080', perSecond: 2 }
     until: { requests: ended, count: 10.. }
-    say: Every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
+    say: By default, every pod can reach every pod, on any node and in any namespace. A namespace separates names, not networks.
 
   - name: Isolation has to be declared
     view: idea/reach/Deployment/default/shop

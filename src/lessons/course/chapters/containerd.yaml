@@ -98,7 +98,7 @@ stops:
     do:
       - kubectl get pods -o custom-columns=PHASE:status.phase
     until: { restarts: app=shop }
-    say: The phase is Running as long as the kubelet keeps trying. To know whether an app works, look at “ready”.
+    say: The phase is Running as long as the kubelet keeps restarting the container. To know whether an app works, look at “ready”.
 
   - name: A file and a crash
     view: idea/storage/Deployment/default/shop
@@ -155,7 +155,7 @@ stops:
         hints:
           - text: Waiting does not help. It takes a new process, so replace the pod.
         solution: [kubectl rollout restart deployment shop]
-    say: A process gets its environment once, when it starts. Only the next container will see the new value.
+    say: A process gets its environment once, when it starts. Only a new container sees the new value.
 
   - name: Without the runtime
     view: map

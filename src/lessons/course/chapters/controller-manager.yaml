@@ -28,7 +28,7 @@ stops:
     assumes: { intro: [shop, requests] }
     intro: Kubernetes is famous for bringing things back. Your shop is one pod, made by hand.
     tasks:
-      - text: Click the pod to delete it, and watch the customers.
+      - text: Delete the pod in the picture, and watch the customers.
         told: all
         until: [{ objects: Pod/shop, count: 0 }, { requests: unanswered, count: 4.. }]
         solution: [kubectl delete pod shop]
@@ -88,7 +88,7 @@ stops:
           happens: { pods: app=shop, are: new }
       evidence: { text: 'The controller saw that a pod was missing, and created one.' }
     tasks:
-      - text: Click a pod to delete it.
+      - text: Delete a pod in the picture.
         told: all
         until: [{ pods: app=shop, are: new }, { pods: app=shop, are: old, count: ..2 }]
         solution: [kubectl delete pod $pod]
@@ -128,7 +128,7 @@ stops:
         until: { running: controller-manager, count: 0 }
         solution:
           - break: { kind: component-crash, target: controller-manager, stay: true }
-      - text: Click a pod to delete it.
+      - text: Delete a pod in the picture.
         afterPrevious: true
         until: [{ running: controller-manager, count: 0 }, { pods: app=shop, count: ..2 }]
         hints:
@@ -145,7 +145,7 @@ stops:
             text: It is running again. Switch it off for this task.
         solution:
           - kubectl run mine --image=orrery/shop:1.1 -l app=shop,pod-template-hash=$hash
-      - text: Requests still go to the lost pod, because a controller keeps that list too. Switch the controller manager on.
+      - text: Requests still go to the lost pod, because a controller also keeps the Service’s list of pods. Switch the controller manager on.
         afterPrevious: true
         told: [Pod]
         until: [{ objects: Pod/mine, where: { metadata.ownerReferences.0.kind: ReplicaSet } }, { reaches: Service/default/shop, from: kind-worker }]

@@ -21,7 +21,7 @@ stops:
       - wait: { rules: shop, count: 2 }
       - users: { to: Service/default/shop, via: kind-worker, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
-    intro: Your shop’s settings must survive a broken disk. The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database.
+    intro: Your shop’s settings, such as its price, must survive a broken disk. The API server keeps nothing on a disk of its own. It hands every object to etcd, a small database.
     button: Store a price
     do:
       - kubectl create configmap orrery-price --from-literal=price=10
@@ -44,7 +44,7 @@ stops:
     assumes: { intro: [shop], say: [2, 3] }
     intro: Computers fail. See whether the shop can still change its prices.
     tasks:
-      - text: Click one member to stop it. Try the leader, if you dare.
+      - text: Press one member to stop it. Try the leader, if you dare.
         touch: ['member/*']
         until: { running: etcd, count: ..2 }
         solution:
@@ -56,7 +56,7 @@ stops:
         until: { writes: ConfigMap/orrery-price }
         hints:
           - when: { running: etcd, count: ..1 }
-            text: Too many members are stopped. Click one to start it again.
+            text: Too many members are stopped. Press one to start it again.
         solution: ['kubectl patch configmap orrery-price -p ''{"data":{"price":"12"}}''']
     say: 'A write is committed when more than half of the members have it. That majority is the quorum: two of three.'
     notes: Ask why half is not enough. Any two majorities share a member, so nothing that was confirmed can be forgotten.

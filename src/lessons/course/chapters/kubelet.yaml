@@ -83,7 +83,7 @@ stops:
     question:
       ask: A container crashes while the controller manager is down. What happens?
       answers:
-        - text: It stays down until that is back
+        - text: It waits for the controller manager
           misconception: manager-restarts
           reply: Controllers look after pods. Containers are the job of their own node.
           happens: { containers: app=shop, count: 0 }

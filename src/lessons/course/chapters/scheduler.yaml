@@ -107,7 +107,7 @@ stops:
         hints:
           - when: { pods: app=shop, are: unplaced, where: { spec.containers.0.resources.requests.cpu: { above: 1500m } } }
             text: Now it fits on neither node. Drag back a little.
-          - text: Choose between 1 and 1.5 CPUs.
+          - text: Choose a value from 1 to 1.5 CPUs.
         solution: [kubectl set resources deployment shop --requests=cpu=1250m]
     say: The scheduler first rules out the nodes without room. Then it scores the others, and emptier nodes score higher.
     notes: Hold the handle, and let the class call out which nodes are left before you let go.

@@ -138,7 +138,7 @@ stops:
           right: true
           happens: [{ pods: app=$app, node: $node }, { pods: app=$app, are: new, count: 0 }]
     tasks:
-      - text: Click the plug of a worker in the picture, and wait until the control plane has noticed.
+      - text: Pull the plug of a worker in the picture, and wait until the control plane has noticed.
         until: [{ faults: node-power-off }, { objects: Node, where: { status.conditions.Ready.status: Unknown } }]
         solution:
           - break: { kind: node-power-off, target: $node }
@@ -154,7 +154,7 @@ stops:
     assumes: { intro: [$job, nodes, placement], say: [nodes] }
     intro: The scheduler is down and stays down. All that it ever does is fill in one field of a pod. `kubectl explain pod.spec` lists the fields.
     tasks:
-      - text: Get the pod `$job` from the file to run on `$node`, without a scheduler.
+      - text: The file describes the pod `$job`. Get it to run on `$node`, without a scheduler.
         points: 3
         told: [$job, $node]
         until: { pods: $job, are: ready, node: $node, where: { spec.containers.0.image: 'nginx:1.27' } }

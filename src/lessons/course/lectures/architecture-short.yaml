@@ -165,7 +165,7 @@ stops:
     notes: |-
       Say (2 min): Have everybody raise a hand for one answer before you go on. Then follow a request with your finger: it never enters the control plane. This is the most important distinction of the day.
 
-      Misconception: If the customers are served, the cluster is healthy. It can no longer repair anything.
+      Misconception: If the customers are served, the cluster is healthy. It can no longer replace a pod.
 
       Try live (1 min): What if a node dies now? Press W and click the plug of worker2. About half of the requests fail, and go on failing, because nobody can take its pod out of the rules.
 
@@ -281,7 +281,7 @@ stops:
     view: architecture
     choices: { cards: own, part: scheduler }
     prepare: *open-shop
-    intro: A new pod has no node. We ask for two more, and watch where they go.
+    intro: Every pod begins without a node. We ask for two more, and watch where they go.
     do:
       - kubectl scale deployment shop --replicas=4
     until: [{ pods: app=shop, are: ready, count: 4 }, { rules: shop, count: 4 }]

@@ -203,7 +203,7 @@ stops:
         - text: The node watches the API server
           right: true
     say: The kubelet keeps a connection to the API server open, and hears of each change that concerns it. This is called a watch.
-    notes: 'The first answer is tempting. Let neighbours argue for a minute, and count again. Then explain the benefit: since no component calls another directly, each can crash, restart or be replaced on its own.'
+    notes: 'The first answer is tempting. Let neighbours argue for a minute, and count again. Then explain the benefit: since the scheduler, the controllers and the kubelets never call each other, each can crash, restart or be replaced on its own.'
 
   - name: 'API server: one door'
     minutes: 2
@@ -788,7 +788,7 @@ stops:
       - kubectl apply -f load-balancer.yaml
     until: [{ objects: Service/shop, where: { status.loadBalancer.ingress: '*' } }, { requests: answered, count: 30.. }]
     say: The cloud controller manager has ordered a load balancer.
-    notes: 'The file changes only the Service’s type, and the controller writes the new address into the Service. It is the same loop again, but the actual state is outside the cluster. It is a program of its own so that Kubernetes needs no code for any provider. It also deletes the Node of a machine that no longer exists. On a laptop there is none, and the address stays pending.'
+    notes: 'The file changes only the Service’s type, and the controller writes the new address into the Service. It is the same loop again, but the actual state is outside the cluster. It is a program of its own so that Kubernetes needs no code for any provider. It also deletes the Node of a machine that no longer exists. A cluster on a laptop has no such controller, and the address stays pending.'
 
   - name: Who starts the control plane?
     minutes: 2

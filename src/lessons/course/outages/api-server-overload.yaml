@@ -117,7 +117,7 @@ stops:
         - label: Give the agent a small priority level
           do: [kubectl apply -f fairness.yaml]
           works: true
-          text: A FlowSchema sends the agent's requests to a level with three seats. They wait in its queue, where they need little memory, and nobody else waits with them.
+          text: A FlowSchema sends the agent's requests to a level that serves only a few at a time. The rest wait in its queue, where they need little memory, and nobody else waits with them.
           shows: { containers: app=telemetry, count: 3 }
         - label: Limit the agent's CPU and memory
           do:

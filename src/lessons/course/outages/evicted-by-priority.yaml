@@ -90,7 +90,7 @@ stops:
         - label: Protect the shop with a PodDisruptionBudget
           do: [kubectl create pdb shop --selector=app=shop --min-available=3]
           works: false
-          text: The scheduler only prefers victims whose budget allows it. If there are no others, it evicts them anyway.
+          text: The scheduler tries to respect a budget. If it finds no other victims, it evicts the pods anyway.
           shows: { objects: PodDisruptionBudget/shop }
         - label: Give the shop its high priority first
           do:

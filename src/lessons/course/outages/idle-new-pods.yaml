@@ -88,6 +88,6 @@ stops:
           do:
             - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 28, patienceMs: 30000 }
           works: true
-          text: Each request is now balanced by itself. The price is a handshake every time, and many more entries in the nodes' connection tables.
+          text: Each request is now balanced separately. The price is a handshake every time, and many more entries in the nodes' connection tables.
           shows: { queued: app=shop, count: ..30 }
     say: A Service balances connections, not requests. Limit the age of long-lived connections, or use a proxy that balances each request.

@@ -84,7 +84,7 @@ stops:
           when: { objects: Event, where: { reason: SystemOOM } }
         - text: It kills the shop, because pods without requests go first.
           when: { restarts: app=shop }
-        - text: Each restart fills the node again, and dozens of requests have failed.
+        - text: Each restart fills the node again, and dozens of customers get no answer.
           when: { requests: unanswered, count: 40.. }
       also: { restarts: app=shop, count: 0 }
       unmet: The kernel has still killed a pod of the shop.
@@ -104,7 +104,7 @@ stops:
         - label: Request more memory for the tool
           do: ['kubectl set resources deployment alerts --requests=memory=2Gi', kubectl rollout status deployment alerts]
           works: false
-          text: A request does not cap anything. It only makes the kernel less likely to pick the tool.
+          text: A request does not cap anything. Here it only makes the kernel less likely to pick the tool.
           shows: { objects: Event, where: { reason: SystemOOM } }
         - label: Make the shop's pods Guaranteed
           do: ['kubectl set resources deployment shop --limits=cpu=1,memory=1200Mi', kubectl rollout status deployment shop]

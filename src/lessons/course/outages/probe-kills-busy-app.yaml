@@ -48,7 +48,7 @@ stops:
       - wait: { requests: answered, count: 150.. }
     view: idea/load
     edit: shop.yaml
-    intro: The shop's three pods can answer 37 requests a second, and get 15. A liveness probe restarts any pod that takes over a second to answer three times in a row. Now a newsletter brings 35 more requests a second, for 15 seconds.
+    intro: The shop's three pods can answer 37 requests a second, and get 15. The liveness probe waits one second, and three failures in a row mean a restart. Now a newsletter brings 35 more requests a second, for 15 seconds.
     button: Send the newsletter
     do:
       - users: { name: rush, to: Service/default/shop, perSecond: 35, times: 525, patienceMs: 15000 }
@@ -79,7 +79,7 @@ stops:
             - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"timeoutSeconds":2}}]}}}}'
             - kubectl rollout status deployment shop
           works: false
-          text: The queue keeps growing for as long as the rush lasts. It passes two seconds a little later, and the pods are killed all the same.
+          text: The queue keeps growing for as long as the rush lasts. The wait soon exceeds two seconds too, and the pods are killed all the same.
           shows: { restarts: app=shop }
         - label: Let the probe check only the port
           do:

@@ -76,7 +76,7 @@ stops:
       chain:
         - text: The load is three times what the pod can do, and requests fail.
           when: { load: failing, count: 30.. }
-        - text: A pod at its limit shows only 100%, so the autoscaler can at most double the pods.
+        - text: This pod's limit holds it at 100%, so the autoscaler can at most double the pods.
           when: { objects: HorizontalPodAutoscaler/shop, where: { status.desiredReplicas: { atLeast: 2, atMost: 3 } } }
         - text: A new pod needs 15 seconds before it can help.
           when: [{ containers: app=shop, are: unready }, { load: failing, count: 5.. }]

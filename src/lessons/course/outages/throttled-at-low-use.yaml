@@ -86,7 +86,7 @@ stops:
         - label: Raise the request to the limit
           do: ['kubectl set resources deployment shop --requests=cpu=200m', kubectl rollout status deployment shop]
           works: false
-          text: A request counts only when pods compete for the CPUs. These pods are stopped by their own limit.
+          text: A higher request helps only when pods compete for the CPUs. These pods are stopped by their own limit.
           shows: { throttled: app=shop, count: 3.. }
         - label: Raise the limit to two cores
           do: ['kubectl set resources deployment shop --limits=cpu=2', kubectl rollout status deployment shop]

@@ -96,7 +96,7 @@ stops:
         - label: Run six replicas of the shop
           do: [kubectl scale deployment shop --replicas=6, kubectl rollout status deployment shop]
           works: false
-          text: Two of the six now run on the dead node. It takes a controller to remove them from the Service.
+          text: Two of the six are now on the dead node. It takes a controller to remove them from the Service.
         - label: Check only pods and Deployments
           do:
             - kubectl patch validatingwebhookconfiguration policy --type=json -p '[{"op":"replace","path":"/webhooks/0/rules/0/resources","value":["pods","deployments"]}]'

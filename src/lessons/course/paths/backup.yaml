@@ -14,7 +14,7 @@ stops:
     prepare:
       - kubectl create deployment old --image=nginx:1.27
       - wait: { pods: app=old, are: ready }
-    intro: Every object of the cluster is in etcd, so a snapshot of etcd is a backup of the cluster. etcd answers only clients that show a certificate.
+    intro: Every object of the cluster is in etcd, so a snapshot of etcd backs up all of them. etcd answers only clients that show a certificate.
     do:
       - ssh kind-control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/backup.db'
       - kubectl delete deployment old; kubectl create deployment new --image=nginx:1.27

@@ -92,7 +92,7 @@ stops:
     do:
       - break: { kind: node-power-off, target: kind-worker }
     until: { requests: ended, count: 600.. }
-    say: No controller is there to notice the missing heartbeats or to update the endpoints. Without its control plane a cluster runs, but does not heal.
+    say: No controller is there to notice the missing heartbeats or to update the endpoints. Without its control plane, a cluster runs but replaces no pod.
 
   - name: Lights on
     intro: Give both computers their power back.

@@ -32,7 +32,7 @@ stops:
     say: The control plane runs, but kubeadm installs no pod network. Without one, the kubelet reports that its node is not ready.
 
   - name: A pod network
-    intro: A network add-on is a DaemonSet that writes a file to `/etc/cni/net.d` on each node. The manifest of kindnet is on the node.
+    intro: A network plugin comes as a DaemonSet that writes a file to `/etc/cni/net.d` on each node. Ours is kindnet, and its manifest is on the node.
     do:
       - ssh kind-control-plane cat /kind/manifests/default-cni.yaml | kubectl apply -f -
     until: { objects: Node/kind-control-plane, where: { status.conditions.Ready.status: 'True' } }

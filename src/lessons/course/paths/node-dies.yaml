@@ -66,7 +66,7 @@ stops:
     do:
       - kubectl get nodes
     until: { output: NotReady }
-    say: They run, and nobody can tell them to stop. From outside a pulled cable and a burnt-out computer look the same. So the cluster waits.
+    say: They run, and nobody can tell them to stop. From outside, a pulled cable and a burnt-out computer look the same. So the cluster waits.
 
   - name: Five minutes later
     intro: The cluster waits for five minutes.
@@ -93,7 +93,7 @@ stops:
   - name: The node returns
     intro: Plug the cable back in.
     question:
-      ask: A node returns after its pods were replaced. What does it run a little later?
+      ask: A node returns after its pods were evicted. What does it run a little later?
       answers:
         - text: Its share of the app again
           misconception: rebalances

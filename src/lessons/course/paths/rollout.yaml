@@ -1,7 +1,7 @@
 lesson: 2
 revision: 3
 title: A rollout without a lost request
-description: A rolling update replaces pods one by one. See what users notice of it, tune it, and then roll out a bad version.
+description: A rolling update replaces three pods one by one. See what users notice of it, tune it, and then roll out a bad version.
 minutes: 6
 parts: [controller-manager, kubelet, services, kube-proxy]
 learned:
@@ -35,9 +35,9 @@ stops:
       - users: { to: Service/default/web, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     view: idea/rollout/Deployment/default/web
-    intro: A rolling update stops an old pod only when a new one is ready. As in a busy cluster, changes take two seconds to reach kube-proxy here.
+    intro: This rolling update stops an old pod only when a new one is ready. As in a busy cluster, changes take two seconds to reach kube-proxy here.
     question:
-      ask: In a rolling update three pods are ready at all times. Can requests be lost?
+      ask: During this rolling update, three pods are ready at all times. Can requests be lost?
       answers:
         - text: No, a pod leaves the endpoints before it stops
           misconception: endpoint-first
@@ -93,7 +93,7 @@ stops:
     prepare:
       - heal: all
       - kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":30}}'
-    intro: The next release changes a ConfigMap to green, and names an image that does not exist. Its deadline is 30 seconds.
+    intro: The next release sets the colour in a ConfigMap to green, and names an image that does not exist. Its deadline is 30 seconds.
     question:
       ask: A rollout misses its deadline. What does Kubernetes do?
       answers:

@@ -40,7 +40,7 @@ stops:
       ask: We run `kubeadm upgrade apply v1.36.3`. How many nodes show the new version afterwards?
       answers:
         - text: All three nodes
-          reply: kubeadm only changes the machine on which you run it.
+          reply: kubeadm does not upgrade the kubelets of the workers.
           happens: { objects: Node, count: 3, where: { status.nodeInfo.kubeletVersion: v1.36.3 } }
         - text: Only the control-plane node
           reply: Its API server is new, but its kubelet is not.
@@ -55,12 +55,12 @@ stops:
       - kubectl -n kube-system rollout status daemonset/kube-proxy
       - kubectl version; kubectl get nodes
     until: { output: 'Server Version: v1.36.3' }
-    say: kubeadm has upgraded the control plane, CoreDNS and kube-proxy. The kubelet is a package on each node, and kubeadm does not touch it.
+    say: kubeadm has upgraded the control plane, CoreDNS and kube-proxy. The kubelet is a package on each node, and kubeadm does not upgrade it.
 
   - name: A kubelet
-    intro: You drain the node, which leaves its static pods in place. Then you install the new kubelet with apt, and restart it.
+    intro: You drain the control-plane node, which leaves its static pods in place. Then you install the new kubelet with apt, and restart it.
     question:
-      ask: We restart the kubelet of the control-plane node in the new version. What happens to the API server on that node?
+      ask: We upgrade and restart the kubelet of the control-plane node. What happens to the API server on that node?
       answers:
         - text: It keeps running
           right: true

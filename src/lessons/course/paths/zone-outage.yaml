@@ -96,7 +96,7 @@ stops:
   - name: One node at a time
     intro: A pod is evicted five minutes after its node gets a NoExecute taint. Each tainted node has a mark in its corner.
     question:
-      ask: All six nodes of a zone fail together. How do they get their taints?
+      ask: All six nodes of a zone fail together. How do they get their NoExecute taints?
       answers:
         - text: All in the same second
           reply: They are noticed together, but evictions have a speed limit.
@@ -106,7 +106,7 @@ stops:
           momentary: true
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 4 }
         - text: Not at all, while a whole zone is down
-          reply: The cluster holds back only when all zones are down.
+          reply: A dead zone gets the normal rate, unless all zones are down.
           happens: { objects: Node, where: { spec.taints: { has: { effect: NoExecute } } }, count: 0 }
       evidence:
         text: In the outlined zone the countdowns are ten seconds apart, and two nodes still wait for their taint.
@@ -184,4 +184,4 @@ stops:
       evidence:
         text: The outlined bar begins about 100 seconds after the one above it. With 6 of 6 they are ten seconds apart.
         look: [reading/3]
-    say: Tainting slows to one node every 100 seconds. In a zone of up to 50 nodes it stops, as 4 of 6 shows. A zone that is down completely gets the normal rate.
+    say: Tainting slows to one node every 100 seconds. In a zone of up to 50 nodes it stops, as “4 of 6” shows. A zone that is down completely gets the normal rate.
