@@ -15,8 +15,9 @@ import { build } from 'vite';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ROW_SCRIPT = 'scripts/bench/row.ts';
 const ROWS =
-  'A row is create, idle, idle-ha, boutique-NAMESPACES, or NODESxPODSxSERVICES, with app- or stateful- before it for pods ' +
-  'that are not bare. -idle after a row with pods measures ten idle minutes instead of their start, and @1.36 ' +
+  'A row is create, idle, idle-ha, experiments-shop, experiments-boutique, boutique-NAMESPACES, or NODESxPODSxSERVICES, ' +
+  'with app- or stateful- before it for pods that are not bare. ' +
+  '-idle after a row with pods measures ten idle minutes instead of their start, and @1.36 ' +
   "after that chooses the working tree's version of Kubernetes.";
 const DEFAULT_ROWS = [
   ...['app-10x1000x1', 'app-200x4000x10', 'app-200x4000x10-idle', 'app-1000x20000x20', 'boutique-100'],
@@ -27,7 +28,9 @@ const CURRENT_HEAP_MB = 3_500;
 const OLD_HEAP_MB = 8_192;
 const heapOf = (megabytes) => `--max-old-space-size=${megabytes}`;
 const isRow = (row) =>
-  /^(create|idle|idle-ha|(boutique-[1-9]\d*|(app-|stateful-)?[1-9]\d*(x[1-9]\d*){2})(-idle)?(@1\.\d+)?)$/.test(row);
+  /^(create|idle|idle-ha|experiments-(shop|boutique)|(boutique-[1-9]\d*|(app-|stateful-)?[1-9]\d*(x[1-9]\d*){2})(-idle)?(@1\.\d+)?)$/.test(
+    row,
+  );
 
 const { against, together, profile, rows } = readArguments();
 const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
@@ -81,7 +84,8 @@ function checkOut(commit) {
   execFileSync('git', ['archive', '--output', archive, commit, 'src'], { cwd: root });
   execFileSync('tar', ['-xf', archive, '-C', tree]);
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction');
-  for (const script of [ROW_SCRIPT, 'scripts/bench/apps.ts']) cpSync(join(root, script), join(tree, script));
+  for (const script of [ROW_SCRIPT, 'scripts/bench/apps.ts', 'scripts/bench/experiments.ts'])
+    cpSync(join(root, script), join(tree, script));
   return tree;
 }
 

@@ -3,6 +3,7 @@
 
 import { type Cluster, type ClusterOptions, createCluster } from '../../src/engine/index.ts';
 import { APPS, type App, boutique, type Manifest } from './apps.ts';
+import { experimentsOn } from './experiments.ts';
 
 const [askedRow, version] = String(process.argv[2]).split('@') as [string, ClusterOptions['version']];
 
@@ -86,6 +87,7 @@ function measure(row: string) {
   if (row === 'create') return create();
   if (row === 'idle') return idle('kind');
   if (row === 'idle-ha') return idle('ha');
+  if (row.startsWith('experiments-')) return experimentsOn(row.slice('experiments-'.length), cpuSeconds);
   const [, shape = 'bare', size = '', thenIdle] = /^(?:([a-z]+)-)?([\dx]+)(-idle)?$/.exec(row) ?? [];
   const [workers, pods, services] = size.split('x').map(Number) as [number, number, number];
   const times = (length: number, make: (i: number) => Manifest[]) => Array.from({ length }, (_, i) => make(i)).flat();
