@@ -1,6 +1,7 @@
 /** The tiles of a scene: a canvas for each folded column, which is a list of nodes to the keyboard and to a screen reader. */
 import { useStore as useFlow } from '@xyflow/react';
 import {
+  type CSSProperties,
   type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
@@ -9,6 +10,7 @@ import {
   useId,
   useLayoutEffect,
   useRef,
+  useState,
 } from 'react';
 import { useStore } from 'zustand';
 import type { Selection } from '../../../model/state/selection.ts';
@@ -23,7 +25,7 @@ import { openView, select, selectedNode } from '../../session/view.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import { onSecondClick } from '../second-click.ts';
 import type { Camera } from '../use-camera.ts';
-import { TilePainter } from './painter.ts';
+import { outlineRadius, TilePainter } from './painter.ts';
 import styles from './TileLayer.module.css';
 
 export default function TileLayer({ scene, camera }: { readonly scene: Scene; readonly camera: Camera }): ReactNode {
@@ -49,16 +51,17 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const id = useId();
   const { pitch, columns, nodes } = tiles;
   const pointing = pointingStore(session);
-  const lens = useStore(pointing, (state) => state.lens);
   const selected = useView(({ selection }) => selectedNode(selection));
-  const index = Math.max(0, nodes.indexOf(lens ?? selected ?? ''));
+  const index = useStore(pointing, ({ lens }) => Math.max(0, nodes.indexOf(lens ?? selected ?? '')));
   const current = nodes[index] as string;
+  const hasLens = useStore(pointing, ({ lens }) => lens === current);
+  const [hasPointer, setHasPointer] = useState(false);
   const label = nodeLabel(session.mirror, current);
   const cell = cellAt({ x: 0, y: 0, pitch, columns }, index);
-  const canvas = usePainter(tiles);
+  const canvas = usePainter(tiles, hasPointer && hasLens ? index : undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the reader comes back out of a node.
   useEffect(() => {
-    if (nodes.includes(lens ?? '')) focusSoon(() => canvas.current?.parentElement);
+    if (hasLens) focusSoon(() => canvas.current?.parentElement);
   }, []);
   const pointAt = (node: string | undefined): void => {
     if (node !== pointing.getState().lens) pointing.setState({ lens: node });
@@ -105,8 +108,9 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       openView(session, `node/${current}`);
     } else if (key === 'Enter') choose(current);
     else if (key === 'b' || key === 'ContextMenu') {
-      const { left, bottom } = (currentTarget.lastElementChild as Element).getBoundingClientRect();
-      openMenu(current, { x: left, y: bottom }, key === 'b');
+      const { left, top, width } = currentTarget.getBoundingClientRect();
+      const zoom = width / (columns * pitch);
+      openMenu(current, { x: left + cell.x * zoom, y: top + (cell.y + pitch) * zoom }, key === 'b');
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -119,10 +123,17 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       aria-label={tiles.label}
       aria-activedescendant={`${id}${index}`}
       className={styles.grid}
-      title={current === lens ? label : undefined}
+      title={hasLens ? label : undefined}
       style={{ left: box.x + tiles.x, top: box.y + tiles.y, ...size }}
-      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens)}
-      onPointerLeave={() => pointAt(selected === undefined ? lens : undefined)}
+      onPointerMove={(event) => {
+        const node = nodeAt(event);
+        setHasPointer(true);
+        if (node !== undefined) pointAt(node);
+      }}
+      onPointerLeave={() => {
+        setHasPointer(false);
+        if (selected !== undefined) pointAt(undefined);
+      }}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAt(current)}
       onClick={onNode((node) => {
         choose(node);
@@ -142,13 +153,14 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
         aria-posinset={index + 1}
         aria-setsize={nodes.length}
         className={styles.current}
-        data-pointed={current === lens || undefined}
-        style={{
-          translate: `${cell.x}px ${cell.y}px`,
-          width: pitch,
-          height: pitch,
-          borderRadius: Math.min(10, pitch / 5),
-        }}
+        style={
+          {
+            '--place': `${cell.x}px ${cell.y}px`,
+            width: pitch,
+            height: pitch,
+            borderRadius: outlineRadius(pitch),
+          } as CSSProperties
+        }
       />
     </div>
   );
@@ -167,7 +179,7 @@ function focusSoon(find: () => HTMLElement | null | undefined): void {
   look();
 }
 
-function usePainter(tiles: Tiles): RefObject<HTMLCanvasElement | null> {
+function usePainter(tiles: Tiles, pointed: number | undefined): RefObject<HTMLCanvasElement | null> {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<TilePainter>(undefined);
   // In steps, so that zooming does not paint all tiles again at each frame.
@@ -176,11 +188,11 @@ function usePainter(tiles: Tiles): RefObject<HTMLCanvasElement | null> {
   );
   useLayoutEffect(() => {
     painter.current ??= new TilePainter(canvas.current as HTMLCanvasElement);
-    painter.current.paint(tiles, density);
+    painter.current.paint(tiles, density, pointed);
     return onColoursChanged(() => {
       painter.current?.forget();
-      painter.current?.paint(tiles, density);
+      painter.current?.paint(tiles, density, pointed);
     });
-  }, [tiles, density]);
+  }, [tiles, density, pointed]);
   return canvas;
 }

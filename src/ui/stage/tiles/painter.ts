@@ -1,3 +1,4 @@
+import { INK } from '../../../scene/kit/colours.ts';
 import { paintShapes } from '../../../scene/kit/drawing/paint-shapes.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import { cellAt, type Mark, type Tiles } from '../../../scene/kit/scene.ts';
@@ -19,8 +20,9 @@ export class TilePainter {
     this.#geometry = '';
   }
 
-  /** `density`: how many of the screen's pixels one pixel of the scene covers. */
-  paint({ pitch, columns, looks }: Tiles, density: number): void {
+  /** `density`: how many of the screen's pixels one pixel of the scene covers. `pointed`: the cell under the pointer. */
+  paint({ pitch, columns, looks: plain }: Tiles, density: number, pointed?: number): void {
+    const looks = plain.map((look, i) => (i === pointed ? [...look, outlineOf(pitch)] : look));
     // A cell is a whole number of pixels, so that clearing it leaves its neighbours as they are.
     const side = Math.ceil(pitch * density);
     const geometry = `${pitch} ${side} ${columns} ${looks.length}`;
@@ -41,4 +43,12 @@ export class TilePainter {
     }
     this.#painted = looks;
   }
+}
+
+export const outlineRadius = (pitch: number): number => Math.min(10, pitch / 5);
+
+function outlineOf(pitch: number): Mark {
+  const side = pitch - 2;
+  const radius = outlineRadius(pitch) - 1;
+  return { type: 'rect', x: 1, y: 1, width: side, height: side, radius, stroke: INK, strokeWidth: 2 };
 }
