@@ -126,14 +126,23 @@ function useLens(): Focus['lens'] {
   const [lens, setLens] = useState(pointing.getState().lens);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let frame = 0;
+    const cancel = (): void => {
+      clearTimeout(timer);
+      cancelAnimationFrame(frame);
+    };
     const stop = pointing.subscribe((now, before) => {
       if (now.lens === before.lens) return;
-      clearTimeout(timer);
-      timer = setTimeout(() => setLens(now.lens), LENS_DELAY_MS);
+      cancel();
+      // The pointer's moves arrive with frames, so only a frame shows that it has stopped. Otherwise one late frame would
+      // pass for a stop, and the view's run would make the next one late too.
+      timer = setTimeout(() => {
+        frame = requestAnimationFrame(() => setLens(now.lens));
+      }, LENS_DELAY_MS);
     });
     return () => {
       stop();
-      clearTimeout(timer);
+      cancel();
     };
   }, [pointing]);
   return lens;
