@@ -41,9 +41,10 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
     menu.style.maxHeight = `${most}px`;
     menu.toggleAttribute('data-scrolls', size.height >= most);
     // It stays under the pointer, unless it has grown beyond the stage or over its box.
-    const [now, stage] = [menu.getBoundingClientRect(), menu.offsetParent?.getBoundingClientRect()];
-    const taken = rect(now.x - (stage?.x ?? 0) - room.x, now.y - (stage?.y ?? 0), now.width, now.height);
-    if (menu.matches('[data-placed]:hover') && bottom(taken) <= room.height && !overlaps(taken, subject)) return;
+    if (menu.matches('[data-placed]:hover')) {
+      const taken = measureIn(room, menu);
+      if (bottom(taken) <= room.height && !overlaps(taken, subject)) return;
+    }
     const { x, y } = placeBeside(
       subject,
       { width: size.width, height: Math.min(size.height, most) },
@@ -58,6 +59,13 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
       {children}
     </div>
   );
+}
+
+/** This makes the browser lay out the whole page at once. */
+function measureIn(room: Rect, menu: HTMLElement): Rect {
+  const { x, y, width, height } = menu.getBoundingClientRect();
+  const stage = menu.offsetParent?.getBoundingClientRect();
+  return rect(x - (stage?.x ?? 0) - room.x, y - (stage?.y ?? 0), width, height);
 }
 
 /** The box from which a call is being drawn, or else the selected one. A thing that is folded away has none. */
