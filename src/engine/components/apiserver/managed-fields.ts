@@ -18,7 +18,7 @@ import { readFieldSet } from './patch/read-field-set.ts';
 /** More entries of operation Update than this are joined into `ancient-changes`. */
 const MAX_UPDATE_MANAGERS = 10;
 /** A deferred write keeps the object that it replaced. This many are enough for the start of a pod. */
-const MAX_DEFERRED_WRITES = 6;
+const MAX_DEFERRED_WRITES = 8;
 
 /** Who writes what, for the books. */
 export interface Writer {

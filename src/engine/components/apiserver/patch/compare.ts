@@ -79,7 +79,16 @@ export function changesOnlyStatus(before: JsonObject, after: JsonObject, type: F
     const value = next[name];
     if (value !== undefined && status.field?.(name)?.type.atomic && !deepEqual(old[name], value)) return true;
   }
-  return false;
+  return status.field?.('conditions') !== undefined && turnsCondition(old.conditions, next.conditions);
+}
+
+/** Since Kubernetes 1.36, that is all that one write in the start of every pod does. */
+function turnsCondition(old: unknown, next: unknown): boolean {
+  if (!Array.isArray(old) || !Array.isArray(next) || !old.every(isObject) || !next.every(isObject)) return false;
+  return next.some(({ type, status }) => {
+    const before = old.filter((one) => one.type === type);
+    return typeof status === 'string' && before.length === 1 && before[0]?.status !== status;
+  });
 }
 
 type Difference = { changed?: FieldSet; removed?: FieldSet } | undefined;

@@ -28,7 +28,12 @@ it('the fields of a status are the same whether they are worked out at once or w
     { phase: 'Pending', hostIP: '10.0.0.1', conditions: [scheduled] },
     { phase: 'Running', hostIP: '10.0.0.1', conditions: [ready, scheduled], podIPs: [{ ip: '10.1.0.1' }] },
     { phase: 'Running', conditions: [scheduled, ready], podIPs: [{ ip: '10.1.0.1' }] },
-    ...Array.from({ length: 9 }, (_, i) => ({ phase: 'Failed', message: `try ${i}`, podIPs: [{ ip: `10.1.0.${i}` }] })),
+    { phase: 'Running', conditions: [scheduled, { ...ready, status: 'False' }], podIPs: [{ ip: '10.1.0.1' }] },
+    ...Array.from({ length: 10 }, (_, i) => ({
+      phase: 'Failed',
+      message: `try ${i}`,
+      podIPs: [{ ip: `10.1.0.${i}` }],
+    })),
   ];
   const created = { ...pod, metadata: { ...pod.metadata, managedFields: deferred() }, status: { phase: 'Pending' } };
   // Metadata of its own keeps a write from being deferred.
@@ -36,13 +41,13 @@ it('the fields of a status are the same whether they are worked out at once or w
     let live = created as Pod;
     for (const [second, status] of statuses.slice(0, count).entries()) {
       const next = { ...live, metadata: isDeferred ? live.metadata : { ...live.metadata }, status } as Pod;
-      const by = { ...kubelet, manager: second === 11 ? 'other' : 'kubelet', time: String(second).padStart(2, '0') };
+      const by = { ...kubelet, manager: second === 13 ? 'other' : 'kubelet', time: String(second).padStart(2, '0') };
       live = trackUpdate(live, next, fieldTypeOf('Pod'), by);
     }
     return live;
   };
   const unread = statuses.map((_, i) => deferredWrites(after(i + 1, true).metadata.managedFields?.at(-1)));
-  expect(unread).toEqual([1, 2, 0, 1, 2, 3, 4, 5, 6, 0, 1, 0]);
+  expect(unread).toEqual([1, 2, 0, 1, 2, 3, 4, 5, 6, 7, 8, 0, 1, 0]);
   for (let count = 1; count <= statuses.length; count++)
     expect(JSON.stringify(after(count, true))).toBe(JSON.stringify(after(count, false)));
 });
