@@ -20,6 +20,8 @@ const NEARLY_ALL = 0.9;
 
 export class Failures {
   private readonly losses = new Map<number, Loss>();
+  /** A request never changes, and the copy remembers it through many samples. */
+  private readonly seen = new WeakSet<Request>();
   private readonly start: Look;
   private readonly workloadOf: (object: KubernetesObject) => KubernetesObject;
 
@@ -33,13 +35,21 @@ export class Failures {
     const state = copy.usersState();
     if (state === undefined) return;
     const ids = state.users.flatMap(({ id, name }) => (names.includes(name) ? id : []));
-    const requests = [...state.over.values(), ...state.underWay.values()];
-    for (const request of requests.filter((one) => ids.includes(rootOf(one).users)).flatMap(withParts)) {
-      const { id, failure, sentAt } = request;
-      const isOwn = failure !== undefined && failure.because !== 'call-failed' && failure.because !== 'too-late';
-      if (!isOwn || sentAt < this.start.at || this.losses.has(id)) continue;
-      this.losses.set(id, { at: sentAt, cause: this.causeOf(copy, request) });
+    for (const request of [...state.over.values(), ...state.underWay.values()]) {
+      if (this.seen.has(request) || !ids.includes(rootOf(request).users)) continue;
+      this.seen.add(request);
+      this.note(copy, request);
     }
+  }
+
+  /** A request, with the calls that have ended and what a proxy has passed on for it. */
+  private note(copy: Copy, request: Request): void {
+    const { id, failure, sentAt, calls = [], inner } = request;
+    const isOwn = failure !== undefined && failure.because !== 'call-failed' && failure.because !== 'too-late';
+    if (isOwn && sentAt >= this.start.at && !this.losses.has(id))
+      this.losses.set(id, { at: sentAt, cause: this.causeOf(copy, request) });
+    for (const call of calls) this.note(copy, call);
+    if (inner) this.note(copy, inner);
   }
 
   /** The cause of most losses from that time on, if they have one. */
@@ -77,12 +87,6 @@ export class Failures {
     return app === undefined ? undefined : { is: 'old-address', app, service: nameOf(keyIn(now)) };
   }
 }
-
-/** A request, with what a proxy has passed on for it and the calls that have ended. */
-const withParts = (request: Request): Request[] => [
-  request,
-  ...[...(request.calls ?? []), ...(request.inner ? [request.inner] : [])].flatMap(withParts),
-];
 
 /** The request for whose sake a proxy or a program has sent this one. A call counts for the users of its root. */
 function rootOf(request: Request): Request {
