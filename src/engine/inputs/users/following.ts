@@ -9,7 +9,7 @@ import { LAPTOP } from '../../setup/machines.ts';
 import { isErrorPage } from './counting.ts';
 import { placesOf } from './request.ts';
 import type { AppCall, Request, UsersState } from './state.ts';
-import { stalledOf } from './tallies.ts';
+import { heldUpOf } from './tallies.ts';
 import { stopsOf } from './times.ts';
 
 /** A request with its whole way; without an id the newest that is over. Undefined when it is not kept any more. */
@@ -73,7 +73,7 @@ export function newestLike(state: UsersState, like: RequestLike): Request | unde
     (like.isBad === undefined || like.isBad === isBad(request));
   // Whoever asks for a certain one does not want to wait until a lost one is given up.
   const lost = like.isBad || like.endpoint ? [...underWay.values()].filter(({ isLost }) => isLost) : [];
-  const stalled = like.isBad && like.asUsersSee ? users.flatMap((one) => stalledOf(one, state)) : [];
+  const stalled = like.isBad && like.asUsersSee ? users.flatMap((one) => heldUpOf(one, state).stalled) : [];
   return [...over.values(), ...lost, ...stalled].findLast(isLike);
 }
 

@@ -10,13 +10,13 @@ export interface Tallies {
   readonly seconds: SecondTally[];
   /** The requests that wait for a call whose packet was lost, each with the key of the Service that was called. */
   readonly hanging: ReadonlyMap<Request, string>;
+  /** Those that a proxy has passed on, and for which a packet behind that proxy was lost. Each is marked as lost. */
   readonly stalled: readonly Request[];
 }
 
 /** A request that hangs on a lost call counts as lost at once, like one whose own packet was lost. */
 export function talliesOf(users: Users, state: UsersState): Tallies {
-  const hanging = hangingOf(users, state);
-  const stalled = stalledOf(users, state);
+  const { hanging, stalled } = heldUpOf(users, state);
   const lost = lastTriesAmong(hanging.keys());
   const within = (requests: readonly Request[], at: number): number =>
     requests.filter((request) => askedAt(request) >= at && askedAt(request) < at + 1_000).length;
@@ -35,8 +35,9 @@ export function talliesOf(users: Users, state: UsersState): Tallies {
 
 /** Only the total, which a story reads after every message. */
 export function totalOf(users: Users, state: UsersState): Tally {
-  const lost = users.spec.followsCalls ? lastTriesAmong(hangingOf(users, state).keys()).length : 0;
-  return shown(users.total, lost, stalledOf(users, state).length, users.forDisplay?.errorPages);
+  const { hanging, stalled } = heldUpOf(users, state);
+  const lost = users.spec.followsCalls ? lastTriesAmong(hanging.keys()).length : 0;
+  return shown(users.total, lost, stalled.length, users.forDisplay?.errorPages);
 }
 
 const shown = (count: Tally, hanging: number, stalled: number, errorPages = 0): Tally => ({
@@ -46,33 +47,30 @@ const shown = (count: Tally, hanging: number, stalled: number, errorPages = 0): 
   ...(errorPages > 0 && { errorPages }),
 });
 
-/** The requests that a proxy has passed on, and for which a packet behind that proxy was lost. Each is marked as lost. */
-export function stalledOf({ id }: Users, { underWay }: UsersState): Request[] {
+/** The requests that wait for another one whose packet was lost. A story asks after every step, so one pass finds both. */
+export function heldUpOf({ id }: Users, { underWay }: UsersState): Pick<Tallies, 'hanging' | 'stalled'> {
+  const hanging = new Map<Request, string>();
   const stalled = new Map<number, Request>();
-  const waitingFor = ({ outer, script, call }: Request): Request | undefined =>
-    outer ?? script?.waiting ?? (call && underWay.get(String(call.root)));
+  const rootOf = ({ call }: Request): Request | undefined => call && underWay.get(String(call.root));
   for (const lost of underWay.values()) {
     if (!lost.isLost) continue;
-    const chain = [lost];
-    for (let next = waitingFor(lost); next !== undefined; next = waitingFor(next)) chain.push(next);
-    const first = chain.at(-1) as Request;
-    const isPassedOn = chain.some(({ outer, script }) => outer ?? script?.waiting);
+    const { users, call } = lost;
+    const root = rootOf(lost);
+    if (users === id && call && root && root.outer === undefined && !root.isLost) hanging.set(root, call.to);
+    let first = lost;
+    let isPassedOn = passedOnFor(lost) !== undefined;
+    for (let next = passedOnFor(lost) ?? root; next !== undefined; next = passedOnFor(next) ?? rootOf(next)) {
+      first = next;
+      isPassedOn ||= passedOnFor(next) !== undefined;
+    }
     if (!isPassedOn || first.users !== id || first.isLost) continue;
-    const failure = lost.call && ({ because: 'call-failed', service: lost.call.to } as const);
+    const failure = call && ({ because: 'call-failed', service: call.to } as const);
     stalled.set(first.id, { ...first, isLost: true, failure, ...(lost.outer === first && { inner: lost }) });
   }
-  return lastTriesAmong(stalled.values());
+  return { hanging, stalled: lastTriesAmong(stalled.values()) };
 }
 
-function hangingOf({ id }: Users, { underWay }: UsersState): Tallies['hanging'] {
-  const hanging = new Map<Request, string>();
-  for (const { users, call, isLost } of underWay.values()) {
-    if (users !== id || call === undefined || !isLost) continue;
-    const root = underWay.get(String(call.root));
-    if (root && root.outer === undefined && !root.isLost) hanging.set(root, call.to);
-  }
-  return hanging;
-}
+const passedOnFor = ({ outer, script }: Request): Request | undefined => outer ?? script?.waiting;
 
 const lastTriesAmong = (requests: Iterable<Request>): Request[] =>
   [...requests].filter((request) => !isRetried(request, 'lost'));
