@@ -8,6 +8,7 @@ import type { PodContents } from '../../model/apps/pod-contents.ts';
 import { groupBy } from '../../model/lists.ts';
 import { isSystemKey, keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
+import { remembered } from '../../model/objects/remembered.ts';
 import { workloadOf } from '../inputs/users/call-plans.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { callsIn, contentsOf } from '../packets/pod-contents.ts';
@@ -35,6 +36,9 @@ const isToService = ({ service }: InferredCall): boolean => isServiceName(splitK
 /** A call that requests have made is no example, and keeps the port on which it has worked. */
 const asMade = (call: PodCall): InferredCall =>
   call.past ? { ...call, isUsed: true, port: call.port ?? (call.past.worked && call.usedPort) } : call;
+
+/** A forecast examines its copies hundreds of times, while the workloads stay the same. */
+const callsOfTemplate = remembered((store, workload) => callsByHost(store, workload));
 
 /** It holds for one moment. */
 export class RunningCalls {
@@ -80,7 +84,7 @@ export class RunningCalls {
   }
 
   #ofTemplate(workload: KubernetesObject): readonly InferredCall[] {
-    const calls = this.#planned.get(keyIn(workload)) ?? callsByHost(this.#store, workload);
+    const calls = this.#planned.get(keyIn(workload)) ?? callsOfTemplate(this.#store, workload);
     this.#planned.set(keyIn(workload), calls);
     return calls;
   }

@@ -24,11 +24,12 @@ export function contentsOf(kernel: Kernel, pod: Pod): PodContents | undefined {
   const there = runtime && containersAt(runtime, pod.status?.podIP ?? '');
   const containers = there?.filter(({ podUid }) => podUid === pod.metadata.uid) ?? [];
   if (runtime === undefined || !containers.some(({ state }) => state === 'RUNNING')) return undefined;
-  const basis = containers.flatMap((container) => [
-    container.config,
-    isNginx(container),
-    ...container.config.mounts.map(({ hostPath }) => runtime.volumes.get(hostPath)),
-  ]);
+  // Every request to the pod asks this, and `flatMap` would take three times as long.
+  const basis: unknown[] = [];
+  for (const container of containers) {
+    basis.push(container.config, isNginx(container));
+    for (const { hostPath } of container.config.mounts) basis.push(runtime.volumes.get(hostPath));
+  }
   const before = known.get(pod);
   if (before?.basis.length === basis.length && before.basis.every((one, i) => one === basis[i])) return before.contents;
   const oldestFirst = containers.toSorted((one, other) => one.createdAt - other.createdAt);
