@@ -5,6 +5,7 @@
  * - kubelet 48 %, etcd 29 %, API server 18 %, scheduler 14 %, kube-controller-manager 10 %, containerd 8 %, kube-proxy
  *   5 %, and the load balancer 4 % (`drafts-ha`).
  * - The machine and kindnet together add 6 % to the boot of 200 workers.
+ * - CoreDNS counts every look-up, which adds 3 % to `experiments-boutique`.
  * - The CNI plugin is an exception: it takes part in every pod's start, and its state is little more than one table.
  *
  * A `Table` is never drafted, because a draft copies a whole collection for each change (60 ms for 150,000 rows). So a
