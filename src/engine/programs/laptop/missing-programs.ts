@@ -80,8 +80,9 @@ const INSTALLERS = /^(apt|apt-get|apt-key|dpkg|gpg|lsb_release)$/;
 /** Undefined for a name that may as well be a typing mistake. `isOnNodes` means that only the nodes have it. */
 export function adviceFor(name: string, isOnNodes: boolean): string | undefined {
   if (isOnNodes) {
-    const onLaptop = INSTALLERS.test(name) ? 'The laptop needs nothing installed. ' : '';
-    return `${onLaptop}${name} is on the nodes: ssh NODE opens a shell there, and kubectl get nodes lists them.`;
+    return INSTALLERS.test(name)
+      ? `The laptop needs nothing installed. ${name} is on the nodes: ssh NODE opens a shell there, and kubectl get nodes lists them.`
+      : `${name} is on the nodes: ssh NODE opens a shell there, and kubectl get nodes lists them.`;
   }
   const [, advice] = ADVICE.find(([names]) => wordsOf(names).includes(name)) ?? [];
   return advice && `${name} is not available here. ${advice}`;

@@ -40,11 +40,12 @@ export function continued(
 
 export function fightOver({ does, key, other }: Purpose): OperatorProblem {
   const subject = key === STATUS ? 'the status' : named(key);
-  const why =
-    other !== undefined
-      ? `${other} keeps changing it back`
-      : does === 'create' || does === 'delete'
-        ? `something keeps ${does === 'create' ? 'deleting' : 'creating'} it, or the code asks for other children each time`
-        : 'another controller writes it too, or the code returns something else each time';
+  const why = other !== undefined ? `${other} keeps changing it back` : whyUnsettled(does);
   return { cause: 'fight', text: `${subject} does not come to rest: ${why}` };
+}
+
+function whyUnsettled(does: Purpose['does']): string {
+  if (does === 'create') return 'something keeps deleting it, or the code asks for other children each time';
+  if (does === 'delete') return 'something keeps creating it, or the code asks for other children each time';
+  return 'another controller writes it too, or the code returns something else each time';
 }

@@ -25,12 +25,7 @@ import { rollback, upgrade } from './upgrade.ts';
 /** Its arguments, what it does, its flags (see flags.ts), and its code. Without code it only has other commands under it. */
 export type Command = readonly [usage: string, about: string, flags?: string, run?: (helm: Helm) => Run<void> | void];
 
-const notModelled = (what: string, instead = ''): Command => [
-  '[ARGUMENTS...]',
-  'not part of this model',
-  '',
-  () => fail(`${what} not part of this model.${instead && ` ${instead}`}`),
-];
+const notModelled = (why: string): Command => ['[ARGUMENTS...]', 'not part of this model', '', () => fail(why)];
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
   '': ['', 'Helm installs charts: templates of Kubernetes objects, filled in with values.'],
@@ -78,12 +73,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     '@login app-version:s dependency-update/u destination/d:s=. key:s passphrase-file:s plain-http sign version:s',
     packageCharts,
   ],
-  plugin: notModelled('plugins are'),
+  plugin: notModelled('plugins are not part of this model.'),
   pull: ['CHART...', 'downloads a chart', '@chart destination/d:s=. prov untar untardir:s=.', pull],
-  push: notModelled('OCI registries are'),
+  push: notModelled('OCI registries are not part of this model.'),
   registry: notModelled(
-    'OCI registries are',
-    'Pull the chart on your own computer, and drop its .tgz file on this page.',
+    'OCI registries are not part of this model. Pull the chart on your own computer, and drop its .tgz file on this page.',
   ),
   repo: ['', 'adds, lists, updates and removes chart repositories'],
   'repo add': [
@@ -134,7 +128,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     '@release @change @output hide-secret install/i reset-then-reuse-values reset-values reuse-values',
     upgrade,
   ],
-  verify: notModelled('signatures are'),
+  verify: notModelled('signatures are not part of this model.'),
   version: ['', 'prints the version of Helm that is modelled', 'short template:s', version],
 };
 
