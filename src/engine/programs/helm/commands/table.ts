@@ -93,8 +93,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   rollback: ['RELEASE [REVISION]', 'makes a new revision from an earlier one', '@apply @change', rollback],
   search: ['', 'searches for charts'],
   'search hub': notModelled(
-    'Artifact Hub is',
-    `Search at https://artifacthub.io, then use helm repo add and helm search repo.\n${OFFLINE_HINT}`,
+    `Artifact Hub is not part of this model. Search at https://artifacthub.io, then use helm repo add and helm search repo.\n${OFFLINE_HINT}`,
   ),
   'search repo': [
     '[KEYWORD...]',
