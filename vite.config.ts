@@ -3,11 +3,12 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { CLASSIC, classicParts, offlineFiles, withoutCors } from './scripts/build/classic-scripts.ts';
+import { CLASSIC, offlineFiles, playerParts, withoutCors } from './scripts/build/classic-scripts.ts';
 import { compiledMessages, languageScripts } from './scripts/build/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/build/engine-parts.ts';
 import { compileHints, firstLoadChunks } from './scripts/build/first-load-chunks.ts';
 import { learnPages } from './scripts/build/learn-pages.ts';
+import { lessonScripts } from './scripts/build/lesson-scripts.ts';
 import { collectLicences, writeLicences } from './scripts/build/licences.mjs';
 import { patientImports } from './scripts/build/patient-imports.ts';
 import { CONTENT_SECURITY_POLICY } from './scripts/build/policy.ts';
@@ -20,7 +21,6 @@ import { LESS_BACKGROUND_WORK } from './scripts/run/v8-flags.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
 import { resultsOf, unitTests } from './scripts/test/suites.ts';
 import { lessonFiles } from './scripts/texts/lesson-files.ts';
-import { releasedLessonScripts } from './scripts/texts/released-lessons.ts';
 
 /**
  * In a sandboxed frame WebKit matches nothing with 'self' (its bug 316847), and the build does not know where it will be
@@ -77,14 +77,13 @@ export default defineConfig(({ command }) => ({
     languageScripts(),
     contentSecurityPolicy(),
     lessonFiles(),
-    releasedLessonScripts(),
+    lessonScripts(),
     learnPages(),
     stills(),
     recordedStart(),
     patientImports(),
     compileHints(),
-    classicParts('player', 'player'),
-    classicParts('figureEngine', 'orreryFigure'),
+    playerParts(),
     withoutCors(),
     offlineFiles(),
     collectLicences(),

@@ -39,6 +39,9 @@ async function bundle(input, outDir, minify) {
     configFile: false,
     logLevel: 'warn',
     plugins: [quickJS(), quickSpreadsInBundle(), collectLicences()],
+    resolve: {
+      alias: [{ find: /.*\/lessons\/built-in\.ts$/, replacement: join(root, 'src/server/commands/built-in.ts') }],
+    },
     ssr: { noExternal: true },
     define: {
       ORRERY_ENGINE_ID: JSON.stringify(engineId(root)),

@@ -6,10 +6,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
-import type { PartsOwner } from '../../src/loading/part-scripts.ts';
 import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../../src/worker/recorded/recording.ts';
-import { engineIn, partScripts } from './engine-parts.ts';
+import { engineIn } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';
+import { partScripts } from './part-scripts.ts';
 
 /** In the order in which they are built: the embed and the lab name the player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
@@ -21,10 +21,6 @@ export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   element: classic('src/ui/pages/embed/element.ts', 'kube-orrery.js'),
   figure: classic('src/ui/pages/figure/figure.ts', 'figures/figure.js'),
   figurePlayer: classic('src/ui/pages/figure/player/player.ts', 'figures/player.js'),
-  figureEngine: inParts(
-    classic('src/figures/figure.worker.ts', 'figures/engine.js'),
-    'figures/[name].worker-[hash].js',
-  ),
   figureExport: classic('src/ui/pages/figure/player/files.ts', 'figures/export.js'),
   playground: classic('src/ui/pages/gallery/playground.ts', 'figures/playground.js'),
   boot: classic('src/boot.ts', 'boot.js'),
@@ -43,17 +39,7 @@ function classic(input: string, fileName = 'assets/[name]-[hash].js'): Environme
       assetsInlineLimit: (file) => file.endsWith('.woff2'),
       rolldownOptions: {
         input: resolve(import.meta.dirname, '../..', input),
-        // One letter beyond Latin-1 would double the memory that the source of the figures' engine takes.
-        output: {
-          format: 'iife',
-          name: 'orrery',
-          entryFileNames: fileName,
-          minify: {
-            compress: true,
-            mangle: true,
-            codegen: { removeWhitespace: true, asciiOnly: fileName.endsWith('engine.js') },
-          },
-        },
+        output: { format: 'iife', name: 'orrery', entryFileNames: fileName },
         // What is loaded on demand elsewhere is in the script already.
         checks: { emptyImportMeta: false, ineffectiveDynamicImport: false },
       },
@@ -61,7 +47,7 @@ function classic(input: string, fileName = 'assets/[name]-[hash].js'): Environme
   };
 }
 
-/** An embed or a figure needs only some of its views and tools. `classicParts` makes scripts of these chunks. */
+/** An embed needs only some of its views and tools. `playerParts` makes scripts of these chunks. */
 function inParts(whole: EnvironmentOptions, chunkFileNames: string): EnvironmentOptions {
   const output: Rolldown.OutputOptions = {
     format: 'cjs',
@@ -71,11 +57,11 @@ function inParts(whole: EnvironmentOptions, chunkFileNames: string): Environment
   return mergeConfig(whole, { build: { rolldownOptions: { output } } });
 }
 
-export const classicParts = (environment: string, owner: PartsOwner): Plugin => ({
-  ...partScripts(owner),
+export const playerParts = (): Plugin => ({
+  ...partScripts(() => 'player'),
   apply: 'build',
-  applyToEnvironment: ({ name }) => name === environment,
-  // Vite's helper has nothing to preload here, and would report a failure to a `window`, which a worker lacks.
+  applyToEnvironment: ({ name }) => name === 'player',
+  // Vite's helper has nothing to preload here.
   load: {
     order: 'pre',
     filter: { id: /^\0vite\/preload-helper\.js$/ },

@@ -1,64 +1,14 @@
-import { basename } from 'node:path';
-import type { Plugin, Rolldown, UserConfig } from 'vite';
-import type { PartsOwner } from '../../src/loading/part-scripts.ts';
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin, type Rolldown, type UserConfig } from 'vite';
 import { quickJS } from '../run/quickjs.mjs';
 import { compiledMessages } from './compiled-messages.ts';
 import { collectLicences } from './licences.mjs';
+import { partScripts } from './part-scripts.ts';
 
-type Chunk = Rolldown.OutputChunk;
-
-/**
- * Turns the chunks of a CommonJS build into classic scripts, which also a sandboxed frame can load: one to start with,
- * and one for each part that is imported on demand. An IIFE cannot be split. src/loading/part-scripts.ts is the other half.
- */
-export function partScripts(owner: PartsOwner): Plugin {
-  const scripts = `self.${owner}Scripts`;
-  const nameOf = (file: string): string => `./${basename(file)}`;
-  const keyOf = ({ fileName }: Chunk): string => JSON.stringify(nameOf(fileName));
-  const functionOf = ({ code }: Chunk): string => `function(exports,require){"use strict";${code}\n}`;
-  const callOf = (chunk: Chunk): string =>
-    `(${functionOf(chunk)})(${scripts}.loaded[${keyOf(chunk)}]={},${scripts}.require);`;
-  return {
-    name: 'part-scripts',
-    generateBundle: {
-      // Vite's own plugins still change the code.
-      order: 'post',
-      handler(_options, bundle) {
-        const chunks = Object.values(bundle).filter((chunk) => chunk.type === 'chunk');
-        const entry = chunks.find((chunk) => chunk.isEntry);
-        if (entry === undefined) return;
-        const known = new Map<Chunk, Chunk[]>();
-        /** With all that it needs, each after what that needs itself. */
-        const inOrder = (chunk: Chunk, importers: readonly Chunk[] = []): Chunk[] => {
-          if (importers.includes(chunk)) this.error(`${chunk.fileName} is in a circle of imports`);
-          if (!known.has(chunk)) {
-            const needed = chunk.imports.flatMap((file) => inOrder(bundle[file] as Chunk, [...importers, chunk]));
-            known.set(chunk, [...new Set([...needed, chunk])]);
-          }
-          return known.get(chunk) as Chunk[];
-        };
-        // The bundler may split off code that the entry shares with its parts. It goes back into the first script.
-        const first = inOrder(entry);
-        const parts = chunks.filter((chunk) => !first.includes(chunk));
-        const needs: Record<string, string[]> = {};
-        for (const part of parts) {
-          const others = inOrder(part).filter((chunk) => chunk !== part && parts.includes(chunk));
-          if (others.length > 0) needs[nameOf(part.fileName)] = others.map(({ fileName }) => nameOf(fileName));
-          part.code = `${scripts}.arrived[${keyOf(part)}]=${functionOf(part)};`;
-        }
-        const require = `(file)=>${scripts}.loaded[file]??${scripts}.load(file)`;
-        const byName = parts.flatMap(({ facadeModuleId, fileName }) => {
-          const name = /engine\/parts\/([\w-]+)\.ts$/.exec(facadeModuleId ?? '')?.[1];
-          return name === undefined ? [] : [[name, nameOf(fileName)]];
-        });
-        const named = owner === 'orreryFigure' ? `parts:${JSON.stringify(Object.fromEntries(byName))},` : '';
-        const start = `${scripts}={loaded:{},arrived:{},needs:${JSON.stringify(needs)},${named}require:${require}};`;
-        entry.code = start + first.map(callOf).join('');
-        for (const chunk of first) if (chunk !== entry) delete bundle[chunk.fileName];
-      },
-    },
-  };
-}
+const FIGURES_ENGINE = 'figures/engine.js';
+const source = (path: string): string => normalizePath(resolve(import.meta.dirname, '../../src', path));
+const FIGURES_ENTRY = source('figures/figure.worker.ts');
+const ENTRIES = [source('worker/engine.worker.ts'), FIGURES_ENTRY];
 
 export function engineIn(bundle: Rolldown.OutputBundle): string {
   const file = Object.keys(bundle).find((name) => name.startsWith('assets/engine.worker-'));
@@ -70,15 +20,53 @@ export function engineIn(bundle: Rolldown.OutputBundle): string {
 const onlyOnDemand: Plugin = {
   name: 'only-on-demand',
   onLog(_level, log) {
-    if (log.code === 'INEFFECTIVE_DYNAMIC_IMPORT') this.error(log.message);
+    if (log.code !== 'INEFFECTIVE_DYNAMIC_IMPORT') return true;
+    // Figures need some views at once that the page loads on demand.
+    return /src\/scene\/\S+ is dynamically/.test(log.message) ? false : this.error(log.message);
   },
 };
+
+/** Built beside the page's engine, it shares that one's scripts. */
+const figuresEngine: Plugin = {
+  name: 'figures-engine',
+  buildStart() {
+    this.emitFile({ type: 'chunk', id: FIGURES_ENTRY, fileName: FIGURES_ENGINE, preserveSignature: false });
+  },
+};
+
+/** What both engines need from the start. Left alone, the bundler cuts it into dozens of chunks that call each other. */
+function coreChunk(): Rolldown.CodeSplittingOptions {
+  let imported: Set<string>[] | undefined;
+  const name = (id: string, context: Rolldown.ChunkingContext): string | null => {
+    imported ??= ENTRIES.map((entry) => {
+      const modules = new Set([entry]);
+      // A set may grow while it is walked.
+      for (const one of modules) for (const next of context.getModuleInfo(one)?.importedIds ?? []) modules.add(next);
+      return modules;
+    });
+    return imported.every((modules) => modules.has(id)) ? 'core' : null;
+  };
+  return { groups: [{ name, debugName: 'core' }] };
+}
 
 /** Vite's types do not offer CommonJS for workers, but it builds it. */
 export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
-  plugins: () => [compiledMessages(), quickJS(), onlyOnDemand, partScripts('engine'), collectLicences()],
+  plugins: () => [
+    compiledMessages(),
+    quickJS(),
+    onlyOnDemand,
+    figuresEngine,
+    partScripts((file) => (file === FIGURES_ENGINE ? 'orreryFigure' : 'engine')),
+    collectLicences(),
+  ],
   rolldownOptions: {
-    output: { dynamicImportInCjs: false, chunkFileNames: 'assets/[name].worker-[hash].js' },
+    output: {
+      dynamicImportInCjs: false,
+      chunkFileNames: 'assets/[name].worker-[hash].js',
+      codeSplitting: coreChunk(),
+      // One letter beyond Latin-1 would double the memory that a script's source takes.
+      minify: { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } },
+    },
   },
 };

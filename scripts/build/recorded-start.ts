@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../../src/worker/recorded/recording.ts';
-import { RECORDED_STARTS, scriptOfRun } from '../../src/worker/recorded/runs.ts';
+import { RECORDED_RUN, RECORDED_STARTS, scriptOfRun } from '../../src/worker/recorded/runs.ts';
 import { bundled } from './bundled.ts';
+import { dataScript, literalOf } from './data-script.ts';
 import { engineIn } from './engine-parts.ts';
 
 type StartRecorder = typeof import('../../src/worker/recorded/record.ts');
@@ -11,13 +12,8 @@ type VisitRecorder = typeof import('../../src/headless/record-visit.ts');
 const pathOf = (source: string): string => resolve(import.meta.dirname, '../../src', source);
 
 /** Parsing JSON is quicker than parsing the same value as code, and quickest if it is ASCII with few escapes. */
-function scriptOf(name: string, value: unknown): string {
-  const ascii = JSON.stringify(value).replace(
-    /[^ -~]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
-  return `self["${name}"] = JSON.parse('${ascii.replace(/['\\]/g, '\\$&')}');`;
-}
+const scriptOf = (name: string, value: unknown): string =>
+  `self["${name}"] = JSON.parse(${literalOf(JSON.stringify(value))});`;
 
 /**
  * Runs the default cluster, the shop and the opening of the first visit while the page is built, and makes a script of
@@ -48,7 +44,7 @@ export function recordedStart(): Plugin {
       handler(_, bundle) {
         for (const [index, run] of runs.entries()) {
           const fileName = scriptOfRun(engineIn(bundle), index);
-          this.emitFile({ type: 'asset', fileName, source: scriptOf('recordedRun', run) });
+          this.emitFile({ type: 'asset', fileName, source: dataScript(RECORDED_RUN, run) });
         }
       },
     },

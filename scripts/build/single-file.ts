@@ -8,8 +8,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, type Rolldown } from 'vite';
+import { toBase91 } from '../../src/single-file/base91.ts';
 import { ADDITIONS_ID, FILES_ID, MODULE_PREFIX, SINGLE_FILE } from '../../src/single-file/contents.ts';
 import { filesForOffline } from './classic-scripts.ts';
+import { withoutRepeats } from './without-repeats.ts';
 
 const BINARY: Readonly<Record<string, string>> = { '.woff2': 'font/woff2', '.gif': 'image/gif', '.jpg': 'image/jpeg' };
 
@@ -37,7 +39,7 @@ export async function writeSingleFile(outDir: string): Promise<void> {
 <noscript>Orrery runs a Kubernetes cluster in this page, which needs JavaScript.</noscript>
 <!-- All of Orrery is in this file, compressed. The licences of what it contains are at ${SINGLE_FILE}?page=LICENSES.txt -->
 <script type="application/json" id="${ADDITIONS_ID}">{}</script>
-<script type="text/plain" id="${FILES_ID}">${gzipSync(JSON.stringify(files)).toString('base64')}</script>
+<script type="text/plain" id="${FILES_ID}">${toBase91(gzipSync(withoutRepeats(JSON.stringify(files)), { level: 9 }))}</script>
 <script>${await startScript()}</script>
 </body>
 </html>

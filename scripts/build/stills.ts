@@ -1,12 +1,13 @@
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { SCENARIO_NAMES } from '../../src/ui/pages/embed/scenario-names.ts';
-import { stillScriptOf } from '../../src/ui/pages/learn/step/stills.ts';
+import { stillScriptsOf } from '../../src/ui/pages/learn/step/stills.ts';
 import type { TranslationScope } from '../../src/words/catalogue.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
 import { translationOf } from '../texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
 import { bundle } from './bundled.ts';
+import { dataScript } from './data-script.ts';
 
 /**
  * Makes the still pictures that embeds show before Play, and lessons while their engine starts: a small script for each
@@ -26,6 +27,8 @@ export function stills(): Plugin {
       const steps = english.firstSteps(lessons);
       const openings = english.openingsOf(lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)]));
       const scope = globalThis as TranslationScope;
+      const drawings = new Map<string, unknown>();
+      // English comes first.
       for (const code of Object.keys(LANGUAGES)) {
         // A module takes its words when it is loaded, so each language gets a copy of the views.
         scope.translation = code === 'en' ? undefined : translationOf(code);
@@ -37,12 +40,12 @@ export function stills(): Plugin {
             fileName: `embed-stills/${code}-${name}.js`,
             source: `orreryStill=${JSON.stringify(picture)}`,
           });
-        for (const [id, layout, drawing] of await own.drawingsOf(openings))
-          this.emitFile({
-            type: 'asset',
-            fileName: `learn/${stillScriptOf(id, code, layout)}`,
-            source: `lessonStill=${JSON.stringify(drawing)}`,
-          });
+        for (const [id, layout, drawing] of await own.drawingsOf(openings)) {
+          const [name, basis] = stillScriptsOf(id, code, layout);
+          drawings.set(name, drawing);
+          const source = dataScript(name, drawing, basis && drawings.get(basis));
+          this.emitFile({ type: 'asset', fileName: `learn/${name}`, source });
+        }
       }
     },
   };

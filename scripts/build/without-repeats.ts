@@ -1,17 +1,16 @@
 import { MARK, RADIX } from '../../src/loading/repeats.ts';
 
+/** In bytes. Shorter passages stay, because gzip does better with those. */
+const SHORTEST = 32;
 /** How many earlier places with the same hash are compared. */
 const TRIES = 24;
 const HASH_BASE = 0x01000193;
 
-/**
- * The opposite of `withRepeats` in src/loading/repeats.ts. Passages below `shortest` bytes stay, because gzip does
- * better with those.
- */
-export function withoutRepeats(text: string, { before = '', shortest = 48 } = {}): string {
+/** The opposite of `withRepeats` in src/loading/repeats.ts. */
+export function withoutRepeats(text: string, before = ''): string {
   const bytes = Buffer.from(before + text);
   const start = Buffer.byteLength(before);
-  const earlier = earlierPlaces(bytes, shortest);
+  const earlier = earlierPlaces(bytes, SHORTEST);
   const isInsideCharacter = (at: number): boolean => ((bytes[at] ?? 0) & 0xc0) === 0x80;
   const plain = (from: number, to: number): string => bytes.toString('utf8', from, to).replaceAll(MARK, MARK + MARK);
   const pieces: string[] = [];
@@ -28,7 +27,7 @@ export function withoutRepeats(text: string, { before = '', shortest = 48 } = {}
       length = same;
     }
     while (isInsideCharacter(at + length)) length--;
-    if (length < shortest) continue;
+    if (length < SHORTEST) continue;
     pieces.push(plain(written, at), `${MARK}${distance.toString(RADIX)},${length.toString(RADIX)}${MARK}`);
     written = at + length;
     at = written - 1;

@@ -2,8 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
-import type { Plugin } from 'vite';
+import { basename } from 'node:path';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { sentencesOf, translated } from '../../src/lessons/format/overlay.ts';
 import { signatureOf } from '../../src/lessons/homework/homework.ts';
@@ -71,24 +70,4 @@ export function keepRelease(name: string, version: string, texts: ReadonlyMap<st
   const digests = Object.fromEntries([...texts].map(([id, text]) => [id, digestOf(text)]));
   writeFileSync(RELEASES, `${JSON.stringify([...releases(), { name, version, digests }], null, 2)}\n`);
   return added;
-}
-
-/** Gives the embed's player a script for each lesson's released texts, and the module that loads those. */
-export function releasedLessonScripts(): Plugin {
-  return {
-    name: 'released-lesson-scripts',
-    enforce: 'pre',
-    applyToEnvironment: ({ name }) => name === 'player',
-    config: () => ({ define: { RELEASED_LESSONS: JSON.stringify(releasedIds()) } }),
-    resolveId: {
-      filter: { id: /\/lessons\/load-released\.ts$/ },
-      handler: () => resolve('src/ui/pages/embed/player/load-released.ts'),
-    },
-    generateBundle() {
-      for (const id of releasedIds()) {
-        const source = `(globalThis.releasedTexts??={})["${id}"]=${JSON.stringify(releasedTextsOf(id))};`;
-        this.emitFile({ type: 'asset', fileName: `embed-lessons/${id}.js`, source });
-      }
-    },
-  };
 }

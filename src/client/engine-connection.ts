@@ -1,3 +1,4 @@
+import { untilStarted } from '../loading/part-scripts.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import engineUrl from '../worker/engine.worker.ts?worker&url';
 import { joinPieces, type Piece } from '../worker/frames/frame-pieces.ts';
@@ -88,13 +89,15 @@ function inPage(hear: Hear, fail: (reason: string) => void): EngineConnection {
   const script = document.createElement('script');
   const unsent: ToWorker[] = [];
   let tell = (message: ToWorker): void => void unsent.push(message);
-  script.onload = () => {
+  const open = (): void => {
     const { openEngine } = globalThis as EngineScope;
     // As through a worker: the receiver never runs inside the sender.
     if (openEngine !== undefined) tell = openEngine((message) => queueMicrotask(() => hear(message)));
     for (const message of unsent) tell(message);
   };
-  script.onerror = () => fail('the engine could not be loaded');
+  const giveUp = (): void => fail('the engine could not be loaded');
+  script.onload = () => untilStarted('engine').then(open, giveUp);
+  script.onerror = giveUp;
   if (isModule) script.type = 'module';
   script.src = engineUrl;
   document.head.append(script);

@@ -2,6 +2,7 @@
 
 import type { FigureEngineScope, FromFigureWorker } from '../figures/figure.worker.ts';
 import type { Job, Results } from '../figures/jobs.ts';
+import { untilStarted } from '../loading/part-scripts.ts';
 import type { FigureMistake } from '../model/figures/figure.ts';
 import { workerAddresses } from './worker-addresses.ts';
 
@@ -64,7 +65,7 @@ async function anywhere(job: Job): Promise<FromFigureWorker> {
     await new Promise((onload, reject) => {
       const onerror = (): void => reject(new Error(`${workerUrl} could not be loaded`));
       document.head.append(Object.assign(document.createElement('script'), { src: workerUrl, onload, onerror }));
-    });
+    }).then(() => untilStarted('orreryFigure'));
   return (await scope.orreryReplyTo?.(job)) as FromFigureWorker;
 }
 

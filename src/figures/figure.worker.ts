@@ -1,4 +1,4 @@
-/** `figures/engine.js`: runs figures in a reader's browser. What it loads on demand is in classic scripts beside it. */
+/** `figures/engine.js`: runs figures in a reader's browser. It shares its other scripts with the page's engine. */
 import { addPart, loadMissingPartsWith } from '../engine/kernel/parts.ts';
 import { allowParts, importPartNow } from '../loading/part-scripts.ts';
 import { type Job, type Reply, replyTo } from './jobs.ts';

@@ -1,8 +1,12 @@
 /** Whose code is split into classic scripts: that of the engine, an embed's player or figures. They may share a page. */
 export type PartsOwner = 'engine' | 'player' | 'orreryFigure';
 
-/** What those scripts leave for each other (scripts/build/engine-parts.ts), by the names of their files. */
+/** What those scripts leave for each other (scripts/build/part-scripts.ts), by the names of their files. */
 interface Scripts {
+  /** The address of the folder that they are in. */
+  readonly folder: string;
+  /** In a page: settles once the first script has got the code that it shares with another one, and has run. */
+  readonly started?: Promise<void>;
   /** The exports of those that have run. */
   readonly loaded: Record<string, object>;
   readonly arrived: Readonly<Record<string, (exports: object, require: Scripts['require']) => void>>;
@@ -20,11 +24,9 @@ interface Scope extends Partial<Record<`${PartsOwner}Scripts`, Scripts>> {
   /** In a worker that was started from a Blob, which has no address of its own. */
   readonly engineUrl?: string;
   readonly document?: {
-    readonly currentScript: { readonly src: string } | null;
     readonly head: { append(script: object): void };
     createElement(tag: 'script'): object;
   };
-  readonly location: { readonly href: string };
   importScripts(...urls: string[]): void;
 }
 
@@ -37,11 +39,10 @@ export function allowParts(owner: PartsOwner, beforeRetry?: () => Promise<void>)
   const scripts = scope[`${owner}Scripts`];
   // The development server has modules.
   if (scripts === undefined) return;
-  const own = scope.engineUrl ?? scope.document?.currentScript?.src ?? scope.location.href;
   const fetchAll = scope.document ? pageLoader(scope.document) : workerLoader(scope);
   scripts.load = async (file) => {
     try {
-      await fetchAll(missingUrls(scripts, file, own));
+      await fetchAll(missingUrls(scripts, file));
     } catch (error) {
       if (beforeRetry === undefined) throw error;
       await beforeRetry();
@@ -51,6 +52,14 @@ export function allowParts(owner: PartsOwner, beforeRetry?: () => Promise<void>)
   };
 }
 
+/** Undefined where that owner's scripts are not loaded. */
+export const folderOfParts = (owner: PartsOwner): string | undefined =>
+  (globalThis as unknown as Scope)[`${owner}Scripts`]?.folder;
+
+/** For a page that has loaded an engine's first script: rejects if the rest of that engine does not arrive. */
+export const untilStarted = async (owner: PartsOwner): Promise<void> =>
+  (globalThis as unknown as Scope)[`${owner}Scripts`]?.started;
+
 /** Blocks a worker until a part of the engine has arrived, and gives its exports. Undefined if it does not arrive. */
 export function importPartNow(owner: PartsOwner, name: string): { readonly default?: unknown } | undefined {
   const scope = self as unknown as Scope;
@@ -58,7 +67,7 @@ export function importPartNow(owner: PartsOwner, name: string): { readonly defau
   const file = scripts?.parts?.[name];
   if (scripts === undefined || file === undefined) return undefined;
   try {
-    scope.importScripts(...missingUrls(scripts, file, scope.engineUrl ?? scope.location.href));
+    scope.importScripts(...missingUrls(scripts, file));
   } catch {
     return undefined;
   }
@@ -67,8 +76,8 @@ export function importPartNow(owner: PartsOwner, name: string): { readonly defau
 
 const filesFor = ({ needs }: Scripts, file: string): string[] => [...(needs[file] ?? []), file];
 
-const missingUrls = (scripts: Scripts, file: string, base: string): string[] =>
-  filesFor(scripts, file).flatMap((one) => (one in scripts.arrived ? [] : new URL(one, base).href));
+const missingUrls = (scripts: Scripts, file: string): string[] =>
+  filesFor(scripts, file).flatMap((one) => (one in scripts.arrived ? [] : new URL(one, scripts.folder).href));
 
 function run(scripts: Scripts, file: string): object {
   const { loaded, arrived } = scripts;

@@ -1,6 +1,8 @@
 /** The script of orrery.html. It unpacks the site, and turns the document into the page that the address names. */
 
+import { withRepeats } from '../loading/repeats.ts';
 import { Addresses } from './addresses.ts';
+import { fromBase91 } from './base91.ts';
 import { ADDITIONS_ID, type Additions, FILES_ID, type Files, SINGLE_FILE } from './contents.ts';
 import { redirectLoading } from './loading.ts';
 import { locationIn, redirectNavigation } from './navigation.ts';
@@ -40,11 +42,9 @@ async function start(): Promise<void> {
   await show(new DOMParser().parseFromString(files[path] as string, 'text/html'));
 }
 
-async function unpacked(base64: string): Promise<Files> {
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
+async function unpacked(packed: string): Promise<Files> {
+  const unzipped = new Blob([fromBase91(packed)]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return JSON.parse(withRepeats(await new Response(unzipped).text()));
 }
 
 /** Takes the page's styles first, then its content, and then its scripts, as a browser would. */

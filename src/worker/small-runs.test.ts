@@ -1,9 +1,11 @@
+import { runInNewContext } from 'node:vm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { dataScript } from '../../scripts/build/data-script.ts';
 import { everyThirdInCi } from '../engine/testing/effort.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { Host } from './host.ts';
 import { recordRun } from './recorded/record.ts';
-import { RECORDED_STARTS, scriptOfRun } from './recorded/runs.ts';
+import { RECORDED_RUN, RECORDED_STARTS, scriptOfRun } from './recorded/runs.ts';
 
 const ENGINE = 'https://example.org/assets/engine.worker-abc.js';
 const DELETE = { act: 'type', terminal: '1', text: 'kubectl delete pods -n kube-system -l k8s-app=kube-dns\n' };
@@ -18,7 +20,7 @@ function serveRecordings(areThere = true): string[] {
     asked.push(url);
     if (!areThere) throw new Error('The script could not be loaded.');
     const start = RECORDED_STARTS.find((_, index) => scriptOfRun(ENGINE, index) === url)!;
-    vi.stubGlobal('recordedRun', JSON.parse(JSON.stringify(recordRun(start))));
+    runInNewContext(dataScript(RECORDED_RUN, recordRun(start)), { self: globalThis });
   });
   return asked;
 }

@@ -1,12 +1,9 @@
 /** `kube-orrery copy`. */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { RECORDINGS_FOLDER } from '../../model/figures/recordings.ts';
 import { isInside } from '../figures/site-files.ts';
-
-/** This file is built into lib/, beside dist/. The name is not a literal, so that the bundler leaves it alone. */
-const builtSite = (name = '../dist'): string => fileURLToPath(new URL(name, import.meta.url));
+import { builtSite } from './built-site.ts';
 
 function engineIn(folder: string): string | undefined {
   const path = join(folder, 'figures/engine.js');
@@ -29,6 +26,7 @@ export function copySite(folder: string, from: string = builtSite()): string | u
     // The scripts of an earlier version have other names, and would pile up.
     if (isEarlierCopy) {
       removeFiles(join(folder, 'assets'), /(-[\w-]{7,8}|^s\.[\w-]{7})\.(js|css|woff2)$/);
+      for (const own of ['assets/lessons', 'embed-lessons']) removeFiles(join(folder, own), /\.js$/);
       removeFiles(join(folder, 'figures'), /\.worker-[\w-]{8}\.js$/);
     }
     // What another version has recorded may no longer be what the engine does.

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'nod
 import { dirname, join, resolve } from 'node:path';
 import { loadAllParts } from '../../engine/parts.ts';
 import { EXAMPLES } from '../../examples/index.ts';
+import { loadLesson, loadReleasedTexts } from '../../lessons/built-in.ts';
 import { itemsOf } from '../../lessons/format/homework.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
 import { gradeOf } from '../../lessons/grade/grade.ts';
@@ -23,10 +24,9 @@ import { MAX_HAND_IN_BYTES } from '../../lessons/homework/hand-in.ts';
 import { TEXT } from '../../lessons/homework/homework-text.ts';
 import { versionOfHandIns } from '../../lessons/homework/released-homework.ts';
 import { readLesson } from '../../lessons/read/read.ts';
-import { loadReleasedTexts } from '../../lessons/released/load-released.ts';
 import type { Allowance } from '../../model/work.ts';
 import { contentAt, reportOf, textAt } from './files.ts';
-import { nameOfOriginal, ownLessonNamed } from './own-lessons.ts';
+import { nameOfOriginal } from './own-lessons.ts';
 import { type LimitArguments, Progress } from './progress.ts';
 
 export interface GradeArguments extends LimitArguments {
@@ -106,11 +106,11 @@ function fail(sentence: string, code = 1): number {
 async function lessonAt(path: string): Promise<{ readonly lesson: Lesson; readonly id?: string } | undefined> {
   // The folder with the hand-ins may well be named after the lesson.
   const isFile = existsSync(path) && !statSync(path).isDirectory();
-  const named = isFile ? undefined : (ownLessonNamed(path) ?? (await loadReleasedTexts(path)).at(-1)?.lesson);
+  const named = isFile ? undefined : ((await loadLesson(path)) ?? (await loadReleasedTexts(path)).at(-1)?.lesson);
   if (named !== undefined) return { lesson: named, id: path };
   const text = contentAt(path, MAX_LESSON_BYTES);
   const read = typeof text === 'string' ? readLesson(text, EXAMPLES) : { mistakes: [text] };
-  if ('lesson' in read) return { lesson: read.lesson, id: nameOfOriginal(read.lesson) };
+  if ('lesson' in read) return { lesson: read.lesson, id: await nameOfOriginal(read.lesson) };
   for (const finding of read.mistakes) fail(reportOf(path, finding));
   return undefined;
 }

@@ -1,5 +1,6 @@
 /** The runs with which most pages begin are played during the build, and each is a script beside the engine's. */
 import type { Position, Snapshot } from '../../engine/cluster.ts';
+import { type DataScope, dataOf } from '../../loading/data-scripts.ts';
 import type { RunInput, RunRecord } from '../../model/runs/run.ts';
 import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/run-start.ts';
 
@@ -22,11 +23,13 @@ export interface RecordedRun {
 export const scriptOfRun = (engineScript: string, index: number): string =>
   engineScript.replace(/engine(\.worker-[^/]*)$/, `recorded-run-${index}$1`);
 
-interface Scope {
+/** The name of the data in each of those scripts. */
+export const RECORDED_RUN = 'recorded-run';
+
+interface Scope extends DataScope {
   readonly engineUrl?: string;
   readonly location: { readonly href: string };
   importScripts(url: string): void;
-  recordedRun?: RecordedRun;
 }
 
 const inOrder = ({ options, hasShop }: RunStart): RunStart => ({
@@ -41,10 +44,10 @@ export function importRun(start: RunStart): RecordedRun | undefined {
   if (index < 0) return undefined;
   try {
     scope.importScripts(scriptOfRun(scope.engineUrl ?? scope.location.href, index));
-    return scope.recordedRun;
+    return dataOf<RecordedRun>(RECORDED_RUN);
   } catch {
     return undefined;
   } finally {
-    scope.recordedRun = undefined;
+    delete scope.orreryData?.[RECORDED_RUN];
   }
 }

@@ -1,5 +1,6 @@
 /** Where lessons come from: Orrery itself, a server, a link. */
 
+import { lessonIds, loadLesson, loadReleasedTexts } from '../../../lessons/built-in.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
 import { translated } from '../../../lessons/format/overlay.ts';
 import {
@@ -19,21 +20,18 @@ import { isPlaceIn } from './standing.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 
-const OWN = import.meta.glob<Lesson>('../../../lessons/course/**/*.yaml', { query: '?lesson', import: 'default' });
 const PATIENCE_MS = 10_000;
 
 /** A lesson that comes with Orrery, by the name of its file. */
 export async function lessonNamed(id: string): Promise<Lesson | undefined> {
-  const [path, load] = Object.entries(OWN).find(([one]) => one.endsWith(`/${id}.yaml`)) ?? [];
-  if (path === undefined || load === undefined) return undefined;
+  if (!lessonIds().includes(id)) return undefined;
   const { script } = PAGE_TRANSLATION;
-  const [lesson] = await Promise.all([load(), script && loadPhrases(script, path.replace(/.*\/|\.yaml$/g, ''))]);
-  return translated(lesson);
+  const [lesson] = await Promise.all([loadLesson(id), script && loadPhrases(script, id)]);
+  return lesson && translated(lesson);
 }
 
 /** The texts with which one of Orrery's own lessons was released, oldest first. */
-export const releasedTextsOf = async (id: string): Promise<readonly ReleasedText[]> =>
-  (await import('../../../lessons/released/load-released.ts')).loadReleasedTexts(id);
+export const releasedTextsOf = loadReleasedTexts;
 
 /** A released text in the page's language. */
 export const versionOfText = (text: ReleasedText): LessonVersion => ({

@@ -1,12 +1,12 @@
 import { type AnimationEvent, type ReactNode, useEffect, useState } from 'react';
 import type { Drawing } from '../../../../scene/figure/drawing.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
-import { loadFile } from '../../../kit/load-file.ts';
+import { loadData } from '../../../kit/load-data.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
 import styles from './frame.module.css';
-import { type StillScope, stillScriptOf } from './stills.ts';
+import { stillScriptsOf } from './stills.ts';
 import { TEXT } from './text.ts';
 import { STACKED } from './use-tools.ts';
 
@@ -17,8 +17,8 @@ export function Still({ id }: { readonly id: string }): ReactNode {
   useEffect(() => {
     const layout = matchMedia(STACKED).matches ? 'narrow' : 'wide';
     const isWaiting = (): boolean => lessonStore(session).getState().visits.length === 0;
-    const show = (): void => setDrawing(isWaiting() ? (globalThis as StillScope).lessonStill : undefined);
-    if (isWaiting()) loadFile(stillScriptOf(id, PAGE_TRANSLATION.code, layout)).then(show, () => {});
+    const show = (still: Drawing): void => setDrawing(isWaiting() ? still : undefined);
+    if (isWaiting()) loadData<Drawing>('', ...stillScriptsOf(id, PAGE_TRANSLATION.code, layout)).then(show, () => {});
   }, [session, id]);
   if (drawing === undefined) return null;
   const leave = ({ target, currentTarget }: AnimationEvent): void => {
