@@ -74,7 +74,7 @@ of a workshop instead. Name its folder, or its pages in order. It downloads what
     },
   },
   figures: {
-    synopsis: 'FOLDER [--source <folder>] [--script <address>]',
+    synopsis: 'FOLDER [--source <folder>] [--script <address>] [--lean]',
     about: `Finishes a site that MkDocs, Hugo or anything else has built into FOLDER. It checks each orrery block, puts the
 figure with its first frame in its place, and adds Orrery's scripts as FOLDER/orrery. With a mistake it changes nothing,
 and the exit code is 1.`,
@@ -82,14 +82,18 @@ and the exit code is 1.`,
     flags: {
       source: { help: "the folder of the site's Markdown, so that a mistake is reported at its line there" },
       script: { help: 'the address of a kube-orrery.js that is published elsewhere; nothing is copied then' },
+      lean: { isSwitch: true, help: "copy only what the site's pages load or link to" },
       'max-work': MAX_WORK,
     },
   },
   copy: {
-    synopsis: 'FOLDER',
+    synopsis: 'FOLDER [--lean [--source <folder>]]',
     about: `Copies Orrery's scripts and pages into a new folder of your site, such as static/orrery, or updates them there.`,
     files: [1, 1],
-    flags: {},
+    flags: {
+      lean: { isSwitch: true, help: "copy only what the site's pages load or link to" },
+      source: { help: "for --lean: the folder of the site's pages and configuration; by default the current one" },
+    },
   },
   render: {
     synopsis: 'FILE... --out <file.svg> [--view <view>] [--step <step>] [--theme <theme>] [--size <size>]',

@@ -2,7 +2,7 @@ import { translated } from './lessons/format/overlay.ts';
 import { FREE_PLAY } from './ui/features/runs/kept.ts';
 import { isStopInAddress, NEWCOMER } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
-import { keepForOffline } from './ui/kit/offline.ts';
+import { keepForOffline } from './ui/kit/offline/keep-used.ts';
 import { store, stored } from './ui/kit/stored.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
 import { Learn, loadPlaying } from './ui/pages/learn/Learn.tsx';

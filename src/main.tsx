@@ -8,7 +8,7 @@ import { askedOfFullPage } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { takeFontsAfter } from './ui/kit/fonts.ts';
 import { offerOf } from './ui/kit/offer.ts';
-import { keepForOffline } from './ui/kit/offline.ts';
+import { keepForOffline } from './ui/kit/offline/keep-used.ts';
 import { startOptions } from './ui/kit/start.ts';
 import { followLessonOfAddress } from './ui/lessons/guide/support.ts';
 import { resumeClass } from './ui/lessons/teach/room.ts';

@@ -3,7 +3,7 @@ import { type Plugin, runnerImport } from 'vite';
 import { CLUSTER } from '../../src/lessons/course/architecture.ts';
 import { COURSE, type LessonGroup } from '../../src/lessons/course/course.ts';
 import { LESSON_SCHEMA, schemaJson } from '../../src/lessons/read/schema/lesson.ts';
-import type { PageData } from '../../src/ui/pages/learn/catalogue.ts';
+import { catalogueFor, type PageData } from '../../src/ui/pages/learn/catalogue.ts';
 import type { Translation, TranslationScope } from '../../src/words/catalogue.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
 import { translationOf } from '../texts/catalogues.ts';
@@ -114,6 +114,6 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
   return new Map([
     pageOf({ catalogue: withCommands }),
     pageOf({ catalogue: [], isArchitecture: true, cluster: CLUSTER }),
-    ...lessons.map(({ id, lesson }) => pageOf({ catalogue, id, lesson })),
+    ...lessons.map(({ id, lesson }) => pageOf({ catalogue: catalogueFor(lesson, catalogue), id, lesson })),
   ]);
 }

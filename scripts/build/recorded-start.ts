@@ -3,17 +3,13 @@ import type { Plugin } from 'vite';
 import { RECORDED_SCRIPT, RECORDED_SHOP_SCRIPT, RECORDED_VISIT_SCRIPT } from '../../src/worker/recorded/recording.ts';
 import { RECORDED_RUN, RECORDED_STARTS, scriptOfRun } from '../../src/worker/recorded/runs.ts';
 import { bundled } from './bundled.ts';
-import { dataScript, literalOf } from './data-script.ts';
+import { dataScript } from './data-script.ts';
 import { engineIn } from './engine-parts.ts';
 
 type StartRecorder = typeof import('../../src/worker/recorded/record.ts');
 type VisitRecorder = typeof import('../../src/headless/record-visit.ts');
 
 const pathOf = (source: string): string => resolve(import.meta.dirname, '../../src', source);
-
-/** Parsing JSON is quicker than parsing the same value as code, and quickest if it is ASCII with few escapes. */
-const scriptOf = (name: string, value: unknown): string =>
-  `self["${name}"] = JSON.parse(${literalOf(JSON.stringify(value))});`;
 
 /**
  * Runs the default cluster, the shop and the opening of the first visit while the page is built, and makes a script of
@@ -36,7 +32,7 @@ export function recordedStart(): Plugin {
         [RECORDED_VISIT_SCRIPT]: visit.record(),
       };
       for (const [name, recording] of Object.entries(recordings))
-        this.emitFile({ type: 'asset', name: `${name}.js`, source: scriptOf(name, recording) });
+        this.emitFile({ type: 'asset', name: `${name}.js`, source: dataScript(name, recording) });
     },
     generateBundle: {
       // Vite's own plugin adds the engine's script.

@@ -23,7 +23,7 @@ export async function writeManual(outDir: string, figures: PluginSimple): Promis
     for (const { address, source, text } of pages)
       eleventy.addTemplate(`pages/${source}`, text, { permalink: address, path: source, templateEngineOverride: 'md' });
     // All but the first are copied.
-    eleventy.setTemplateFormats(['md', 'png', 'gif', 'webp', 'svg', 'yaml', 'txt']);
+    eleventy.setTemplateFormats(['md', 'png', 'webp', 'svg', 'yaml', 'txt']);
     eleventy.amendLibrary('md', (md) => md.enable('code').use(figures).use(manualRules));
     eleventy.addTransform('layout', function (content) {
       const page = pages.find(({ address }) => posix.join(outDir, address) === posix.normalize(this.page.outputPath));

@@ -1,9 +1,10 @@
 // Takes the pictures that chat programs show for a link, from the gallery in dist/: one for each idea, into public/previews/.
 // They are committed, so that a build needs no browser.
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../../bin/serve.mjs';
 import { launchOptions } from '../run/browser.mjs';
+import { palettePng } from './palette-png.mjs';
 
 /** The size that Open Graph asks for. */
 const WIDTH = 1200;
@@ -26,7 +27,11 @@ try {
     done.add(idea);
     await figure.scrollIntoViewIfNeeded();
     const card = await figure.locator('svg[role=img]').first().evaluateHandle(cardOf, MARGIN);
-    await page.screenshot({ path: `public/previews/${idea}.png` });
+    const pixels = await page.evaluate(pixelsOf, (await page.screenshot()).toString('base64'));
+    writeFileSync(
+      `public/previews/${idea}.png`,
+      palettePng(Uint8Array.from(Buffer.from(pixels, 'base64')), WIDTH, HEIGHT),
+    );
     await card.evaluate((element) => element.remove());
   }
   if (done.size === 0) throw new Error('dist/ has no gallery. Run "npm run build" first.');
@@ -34,6 +39,15 @@ try {
 } finally {
   await browser.close();
   server.close();
+}
+
+/** From a PNG file to its RGBA bytes, both in base64. */
+async function pixelsOf(png) {
+  const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (sign) => sign.charCodeAt(0))]));
+  const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+  context.drawImage(image, 0, 0);
+  const { data } = context.getImageData(0, 0, image.width, image.height);
+  return btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(''));
 }
 
 /** The gallery would use this computer's font. */

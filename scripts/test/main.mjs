@@ -13,7 +13,7 @@ const STAGES = {
     ['test:unit', 'manual -- --sample-gallery'],
     ['test:e2e', 'size'],
   ],
-  long: [[process.argv.includes('--built') ? 'manual' : 'build'], ['test:unit'], ['test:e2e']],
+  long: [[process.argv.includes('--built') ? 'manual' : 'build'], ['test:unit'], ['test:e2e', 'size']],
 };
 
 if (!Object.hasOwn(STAGES, suite)) {

@@ -45,6 +45,11 @@ async function lesson({ page, reached }) {
 }
 
 async function freePlay({ page, reached }) {
+  await playFreely(page);
+  await reached('free play');
+}
+
+async function playFreely(page) {
   const freePlay = words('free-play');
   await page.goto('index.html?seed=1');
   await button(page, freePlay.deploy).click();
@@ -53,7 +58,6 @@ async function freePlay({ page, reached }) {
   await button(page, words('app').tabs.terminal).click();
   await type(page, 'kubectl get deployments -o name');
   await page.getByRole('log').filter({ hasText: 'deployment.apps/web' }).waitFor({ state: 'attached' });
-  await reached('free play');
 }
 
 async function embed({ page, open, reached }) {
@@ -76,7 +80,7 @@ async function figure({ page, open, reached }) {
   await reached('figure played');
 }
 
-const LIVE_FIGURE = `manifest: |
+export const LIVE_FIGURE = `manifest: |
   apiVersion: apps/v1
   kind: Deployment
   metadata: { name: web }
@@ -117,16 +121,18 @@ async function lab({ page, open, reached }) {
   await reached('lab before the first click');
 }
 
-/** The full page and Learn start this by themselves after some seconds. The other journeys block service workers. */
-async function offlineCopy({ page, open, reached }) {
-  await open('<!doctype html><title>Offline</title>');
-  await page.evaluate(async () => {
-    const { installing } = await navigator.serviceWorker.register('offline.js');
-    while (installing.state !== 'activated') {
-      if (installing.state === 'redundant') throw new Error('The service worker could not be installed.');
-      await new Promise((resolve) => installing.addEventListener('statechange', resolve, { once: true }));
-    }
-  });
+/** The other journeys block service workers. */
+async function firstMinute({ page, reached }) {
+  // The page's timers run as usual, but the journey need not wait for them.
+  await page.clock.install();
+  await playFreely(page);
+  await page.clock.fastForward(60_000);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await reached('first minute of free play');
+  await page.keyboard.press('Escape');
+  await button(page, words('site').product).click();
+  await page.getByRole('menuitem', { name: words('site').keepOffline }).click();
+  await page.getByText(words('offline').ready).waitFor();
   await reached('offline copy');
 }
 
@@ -144,5 +150,5 @@ export const JOURNEYS = [
   { walk: figure, needsManual: true },
   { walk: liveFigure },
   { walk: lab },
-  { walk: offlineCopy, hasServiceWorker: true },
+  { walk: firstMinute, hasServiceWorker: true },
 ];

@@ -1,5 +1,6 @@
 // `npm run size`: a browser makes each journey of scripts/test/size-journeys.mjs with an empty cache, and a server notes what
-// it fetches. Each file counts once, gzipped. A journey above its budget fails.
+// it fetches. Each file counts once, gzipped, but with a service worker each request counts. It also measures the package and
+// a lean site on disk. Whatever is above its budget fails.
 // `--no-manual` leaves out what needs the gallery, `--files` lists the files, and `--json` prints data and fails no budget.
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
@@ -10,6 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { filesOf } from '../../bin/serve.mjs';
 import { launchOptions } from '../run/browser.mjs';
+import { filesOfLeanSite, filesOfPackage } from './hosted-sizes.mjs';
 import { JOURNEYS } from './size-journeys.mjs';
 
 /** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
@@ -25,6 +27,10 @@ const BUDGETS = {
   // lab.js may have 15 kB, and the rest is the page that loads it.
   'lab before the first click': 15.1,
   'offline copy': 9_240,
+  // These three are limits that the manual promises.
+  'first minute of free play': 2_500,
+  'unpacked package': 50_000,
+  'lean site with one figure': 20_000,
 };
 
 const KB = 1000;
@@ -44,6 +50,8 @@ if (!existsSync(join(DIST, journeys.some(({ needsManual }) => needsManual) ? 'fi
 
 const gzippedSizes = new Map();
 const rows = await measureAll();
+if (!flags.includes('--no-manual')) rows.push(rowOf('unpacked package', filesOfPackage()));
+rows.push(rowOf('lean site with one figure', filesOfLeanSite()));
 if (flags.includes('--json')) console.log(JSON.stringify(rows));
 else {
   for (const row of rows) print(row);
@@ -85,12 +93,11 @@ async function measure(browser, { walk, hasServiceWorker }) {
   };
   const reached = async (name) => {
     await untilQuiet(page, site);
-    const files = [...site.fetched].sort().map((path) => ({
+    const files = [...(hasServiceWorker ? site.fetched : new Set(site.fetched))].sort().map((path) => ({
       path,
       bytes: path === OWN_PAGE ? gzipped(site.ownPage) : sizeOf(path),
     }));
-    const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
-    measured.push({ name, bytes, budget: BUDGETS[name] * KB, files });
+    measured.push(rowOf(name, files));
   };
   try {
     await walk({ page, open, reached });
@@ -101,16 +108,20 @@ async function measure(browser, { walk, hasServiceWorker }) {
   return measured;
 }
 
+function rowOf(name, files) {
+  return { name, bytes: files.reduce((sum, file) => sum + file.bytes, 0), budget: BUDGETS[name] * KB, files };
+}
+
 /** Workers, frames and fonts all have to ask it. */
 async function countingServer() {
   const answer = filesOf(DIST);
-  const site = { fetched: new Set(), openRequests: 0, ownPage: '' };
+  const site = { fetched: [], openRequests: 0, ownPage: '' };
   const server = createServer((request, response) => {
     const path = decodeURIComponent(new URL(request.url, site.address).pathname)
       .slice(1)
       .replace(/(^|\/)$/, '$1index.html');
     // The browser asks for this by itself.
-    if (path !== 'favicon.ico') site.fetched.add(path);
+    if (path !== 'favicon.ico') site.fetched.push(path);
     site.openRequests++;
     response.on('close', () => site.openRequests--);
     // Compressing for the wire as well would only take time.
@@ -127,13 +138,13 @@ async function countingServer() {
 /** Waits until nothing new is fetched. A round passes through every frame and worker, so it is as slow as they are. */
 async function untilQuiet(page, site) {
   for (let quietRounds = 0; quietRounds < QUIET_ROUNDS; ) {
-    const before = site.fetched.size;
+    const before = site.fetched.length;
     for (const frame of page.frames()) await frame.evaluate(afterPaint);
     // A worker may end meanwhile.
     await Promise.allSettled(
       page.workers().map((worker) => worker.evaluate(() => new Promise((resolve) => setTimeout(resolve)))),
     );
-    quietRounds = site.fetched.size === before && site.openRequests === 0 ? quietRounds + 1 : 0;
+    quietRounds = site.fetched.length === before && site.openRequests === 0 ? quietRounds + 1 : 0;
   }
 }
 
@@ -157,6 +168,7 @@ function print({ name, bytes, budget, files }) {
   const isOver = bytes > budget;
   const count = `${files.length} files`.padStart(11);
   console.log(`${name.padEnd(28)}${kilobytes(bytes)} of ${kilobytes(budget)}${count}${isOver ? '  OVER BUDGET' : ''}`);
+  for (const file of files) if (file.isEstimate) console.log(`${kilobytes(file.bytes).padStart(38)} is ${file.path}`);
   const largest = files.toSorted((one, other) => other.bytes - one.bytes);
   if (flags.includes('--files') || isOver)
     for (const file of flags.includes('--files') ? largest : largest.slice(0, 10))

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { withoutRepeats } from '../../scripts/build/without-repeats.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import { record } from '../worker/recorded/record.ts';
@@ -8,7 +9,7 @@ import { StandIn } from './stand-in.ts';
 const first = record();
 const CREATE: ToWorker = { type: 'create', options: DEFAULT_CLUSTER, playing: true, speed: 'story' };
 
-beforeEach(() => void vi.stubGlobal(RECORDED_SCRIPT, first));
+beforeEach(() => void vi.stubGlobal('orreryData', { [RECORDED_SCRIPT]: withoutRepeats(JSON.stringify(first)) }));
 afterEach(() => void vi.unstubAllGlobals());
 
 async function heardAfter(...messages: readonly (ToWorker | FromWorker)[]): Promise<FromWorker[]> {

@@ -23,10 +23,15 @@ export const SITE_ADDRESSES: Readonly<Record<SitePageId, string>> = {
   manual: 'manual/index.html',
 };
 
-/** The single file has neither the gallery nor the manual. */
-export const sitePages = (isSingleFile = false): SitePage[] =>
+/** What a copy of the site may lack, beside translations. The gallery of figures belongs to the manual. */
+export type SitePart = 'manual' | 'embed';
+
+/** The `meta` element in which the pages of a lean copy name the parts and the languages that it lacks. */
+export const LACKS_META = 'orrery-lacks';
+
+export const sitePages = (has: (part: SitePart) => boolean = () => true): SitePage[] =>
   (Object.keys(SITE_ADDRESSES) as SitePageId[])
-    .filter((id) => !(isSingleFile && (id === 'figures' || id === 'manual')))
+    .filter((id) => has('manual') || !(id === 'figures' || id === 'manual'))
     .map((id) => ({ id, label: SITE.pages[id], address: SITE_ADDRESSES[id] }));
 
 /** These stay in sight where a narrow window folds the menu. */

@@ -1,6 +1,7 @@
 import { allowParts } from '../loading/part-scripts.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { piecesOf } from './frames/frame-pieces.ts';
+import { reportLoadsWhenAsked } from './offline/watch-loads.ts';
 import { type EngineScope, openEngine } from './open.ts';
 
 allowParts('engine');
@@ -14,5 +15,6 @@ if ('document' in self) {
     for (const piece of piecesOf(message)) scope.postMessage(piece);
   });
   scope.onmessage = (event: MessageEvent<ToWorker>) => tell(event.data);
+  reportLoadsWhenAsked();
   scope.postMessage({ type: 'alive' } satisfies FromWorker);
 }

@@ -1,6 +1,6 @@
 /** `kube-orrery figures`: does for a site that is already built what the plugins do while it is built. */
 
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { forSlide } from '../../model/figures/size.ts';
 import { encodingOf } from '../../model/text/decode-text.ts';
@@ -14,27 +14,17 @@ import { siteFile } from '../figures/site-files.ts';
 import { copySite } from './copy.ts';
 import { reportOf, textIn } from './files.ts';
 import { type LimitArguments, Progress } from './progress.ts';
+import { filesIn } from './site-folders.ts';
 
 export interface FiguresArguments extends LimitArguments {
   readonly files: readonly string[];
   /** The folder of the Markdown that the site was built from. */
   readonly source?: string;
   readonly script?: string;
+  readonly lean?: boolean;
 }
 
 const OWN_FOLDER = 'orrery';
-
-/** Symbolic links are not followed. */
-function filesIn(folder: string, ending: RegExp): string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (!entry.isDirectory()) return entry.isFile() && ending.test(entry.name) ? path : [];
-    return entry.name === 'node_modules' ||
-      (existsSync(join(path, 'embed.html')) && existsSync(join(path, 'kube-orrery.js')))
-      ? []
-      : filesIn(path, ending);
-  });
-}
 
 /** Where the author wrote a block, by its text. */
 type Sources = ReadonlyMap<string, readonly { readonly path: string; readonly line: number }[]>;
@@ -70,7 +60,7 @@ function rewrite(path: string, page: string): void {
 /** A page that is all ASCII may declare any encoding, or none. */
 const inAscii = (html: string): string => html.replace(/\P{ASCII}/gu, (sign) => `&#${sign.codePointAt(0)};`);
 
-export async function run({ files: [site = ''], source, script, ...limits }: FiguresArguments): Promise<number> {
+export async function run({ files: [site = ''], source, script, lean, ...limits }: FiguresArguments): Promise<number> {
   const missing = [site, source].find(
     (one) => one !== undefined && !statSync(one, { throwIfNoEntry: false })?.isDirectory(),
   );
@@ -111,7 +101,8 @@ export async function run({ files: [site = ''], source, script, ...limits }: Fig
     pages.set(path, hasScript ? page : withScript(page, addressFrom(path)));
   }
   progress.clear();
-  const problem = reports.size === 0 && needsCopy ? copySite(join(site, OWN_FOLDER)) : undefined;
+  const problem =
+    reports.size === 0 && needsCopy ? copySite(join(site, OWN_FOLDER), lean ? site : undefined) : undefined;
   for (const line of [...[...reports].sort(new Intl.Collator('en', { numeric: true }).compare), problem])
     if (line) console.error(line);
   if (reports.size > 0 || problem) return 1;

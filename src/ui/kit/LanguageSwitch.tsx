@@ -3,6 +3,7 @@ import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { LANGUAGES, tagOf } from '../../words/languages.ts';
 import { SITE } from '../../words/site-pages.ts';
 import { chooseLanguage } from './language.ts';
+import { siteHas } from './site-parts.ts';
 
 const ABOUT = 'about';
 
@@ -19,11 +20,13 @@ export function LanguageSwitch(): ReactNode {
       value={spoken}
       onChange={({ target: { value } }) => (value === ABOUT ? explainTranslation() : chooseLanguage(value))}
     >
-      {Object.entries(LANGUAGES).map(([code, name]) => (
-        <option key={code} value={code} lang={tagOf(code)} aria-label={name}>
-          {code === 'zh' ? '中文' : code.toUpperCase()}
-        </option>
-      ))}
+      {Object.entries(LANGUAGES)
+        .filter(([code]) => siteHas(code))
+        .map(([code, name]) => (
+          <option key={code} value={code} lang={tagOf(code)} aria-label={name}>
+            {code === 'zh' ? '中文' : code.toUpperCase()}
+          </option>
+        ))}
       {spoken !== 'en' && <option value={ABOUT}>{SITE.aboutTranslation}</option>}
     </select>
   );

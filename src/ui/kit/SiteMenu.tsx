@@ -1,9 +1,9 @@
 import type { MouseEvent, ReactNode } from 'react';
-import { SINGLE_FILE_SITE } from '../../single-file/scope.ts';
 import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { isMainPage, SITE, type SitePage, type SitePageId, sitePages } from '../../words/site-pages.ts';
 import { explainTranslation, LanguageSwitch } from './LanguageSwitch.tsx';
 import { Logo } from './Logo.tsx';
+import { siteHas } from './site-parts.ts';
 
 interface SiteMenuProps {
   readonly current: SitePageId;
@@ -14,7 +14,7 @@ interface SiteMenuProps {
 
 /** The site's pages and languages. A page that shows it loads styles/site-menu.css. */
 export function SiteMenu({ current, home, onChoose }: SiteMenuProps): ReactNode {
-  const pages = sitePages(SINGLE_FILE_SITE !== undefined);
+  const pages = sitePages(siteHas);
   const link = ({ id, label, address }: SitePage): ReactNode => (
     <a
       key={id}

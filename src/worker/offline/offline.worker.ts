@@ -1,66 +1,68 @@
-/** The service worker: keeps the files of one build, so that the page opens without a network. */
+/** The service worker: keeps what the reader has used, and on request the whole site, so that it opens without a network. */
+import { type Build, Copies, neverChanges } from './copies.ts';
 import { createFetchInTime } from './fetch-in-time.ts';
+import type { OfflineAnswer, OfflineRequest } from './messages.ts';
 
 /** Written by the build: scripts/build/classic-scripts.ts. */
-declare const BUILD: { readonly id: string; readonly files: readonly string[] };
+declare const BUILD: Build;
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
-/** Several copies of Orrery may live below one origin. */
-const OWN = `orrery ${scope} `;
-const cacheName = OWN + BUILD.id;
+const copies = new Copies(BUILD, scope);
 const fetchInTime = createFetchInTime();
+/** A page's request may arrive during the installation. */
+let begun: Promise<void> = Promise.resolve();
 
 // It waits until the tabs of the build before are closed: they may still ask for its files.
-worker.addEventListener('install', (event) => event.waitUntil(keepAll()));
+worker.addEventListener('install', (event) => {
+  begun = copies.begin();
+  event.waitUntil(begun);
+});
 worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+worker.addEventListener('message', (event) => event.waitUntil(serve(event.data, event.ports[0])));
 worker.addEventListener('fetch', (event) => {
-  const { method, url } = event.request;
-  const file = url
+  const file = fileAt(event.request.url);
+  // A page of a newer build is served by this worker too, and asks for assets that this build does not have.
+  if (event.request.method === 'GET' && (neverChanges(file) || BUILD.files.includes(file)))
+    event.respondWith(answer(event, file));
+});
+
+const fileAt = (address: string): string =>
+  address
     .replace(/[?#].*/, '')
     .replace(/\/$/, '/index.html')
     .replace(scope, '');
-  // A page of a newer build is served by this worker too, and asks for assets that this build does not have.
-  if (method === 'GET' && (neverChanges(file) || BUILD.files.includes(file)))
-    event.respondWith(answer(event.request, file));
-});
-
-/** An asset has its content's hash in its name. */
-const neverChanges = (file: string): boolean => file.startsWith('assets/');
-
-/** Of all builds that were seen here, the newest first. */
-const cacheNames = async (): Promise<string[]> =>
-  (await caches.keys()).filter((name) => name.startsWith(OWN)).reverse();
-
-async function keepAll(): Promise<void> {
-  const cache = await caches.open(cacheName);
-  await cache.addAll(
-    BUILD.files.map((file) => new Request(file, { cache: neverChanges(file) ? 'force-cache' : 'no-cache' })),
-  );
-}
 
 async function takeOver(): Promise<void> {
   const { installing, waiting } = worker.registration;
-  // One of the others belongs to a successor, if there is one already. That worker will clear up.
-  const old = (installing ?? waiting) ? [] : (await cacheNames()).filter((name) => name !== cacheName);
-  await Promise.all(old.map((name) => caches.delete(name)));
+  // One of the other copies belongs to a successor, if there is one already. That worker will clear up.
+  if (!(installing ?? waiting)) await copies.removeEarlier();
   await worker.clients.claim();
 }
 
-/** A build's cache is filled all at once, so the newest page that is found has all of its assets too. */
-async function newestKept(file: string): Promise<Response | undefined> {
-  for (const name of await cacheNames()) {
-    const kept = await caches.match(file, { cacheName: name, ignoreVary: true });
-    if (kept !== undefined) return kept;
+async function serve(request: OfflineRequest, port: MessagePort | undefined): Promise<void> {
+  const say = (said: OfflineAnswer): void => port?.postMessage(said);
+  say('working');
+  try {
+    await begun;
+    if (request.keep === 'used') await copies.keepUsed(request.addresses.map(fileAt), request.language);
+    else say((await copies.makeWhole([request.language])) ? 'ready' : 'already');
+  } catch {
+    say('failed');
   }
-  return undefined;
 }
 
 /** Pages come from the server while it answers, so that a new version is seen at once. */
-async function answer(request: Request, file: string): Promise<Response> {
-  const kept = await newestKept(file);
-  if (kept === undefined) return fetch(request);
-  if (neverChanges(file)) return kept;
+async function answer(event: FetchEvent, file: string): Promise<Response> {
+  const kept = await copies.find(file);
+  if (kept !== undefined && neverChanges(file)) return kept;
+  const fresh = await (kept === undefined ? fetch(event.request) : fetchInTime(event.request));
   // A copy, as a browser opens no page from an answer that was redirected.
-  return (await fetchInTime(request)) ?? new Response(kept.body, kept);
+  if (fresh === undefined) return new Response(kept?.body, kept);
+  // Some servers answer with a page for any file that they do not have.
+  const isPage = fresh.headers.get('content-type')?.startsWith('text/html') ?? false;
+  // Without room for the copy, the page still gets its file.
+  if (fresh.status === 200 && isPage === file.endsWith('.html'))
+    event.waitUntil(copies.keepAnswer(file, fresh.clone()).catch(() => {}));
+  return fresh;
 }

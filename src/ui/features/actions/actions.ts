@@ -1,9 +1,10 @@
 import type { Selection } from '../../../model/state/selection.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
-import { SITE_ADDRESSES } from '../../../words/site-pages.ts';
+import { SITE, SITE_ADDRESSES } from '../../../words/site-pages.ts';
 import { chooseFiles } from '../../kit/files.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
+import { siteHas } from '../../kit/site-parts.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { toggleClock } from '../../session/clock.ts';
 import { guideOf, hasLesson } from '../../session/guide.ts';
@@ -290,7 +291,7 @@ const VIEW: readonly Action[] = [
     id: 'copy-embed',
     label: LABELS['copy-embed'],
     // An embed is loaded from a server.
-    enabled: (session) => session.source.isConnected() && SINGLE_FILE_SITE === undefined,
+    enabled: (session) => session.source.isConnected() && siteHas('embed'),
     run: (session) => session.view.setState({ dialog: 'embed' }),
   },
   {
@@ -335,8 +336,15 @@ const VIEW: readonly Action[] = [
   {
     id: 'manual',
     label: LABELS.manual,
-    enabled: () => !SINGLE_FILE_SITE,
+    enabled: () => siteHas('manual'),
     run: () => void open(SITE_ADDRESSES.manual),
+  },
+  {
+    id: 'offline',
+    label: SITE.keepOffline,
+    // The single file is its own offline copy.
+    enabled: () => !SINGLE_FILE_SITE,
+    run: () => void import('../../kit/offline/whole-copy.tsx').then(({ askForWholeCopy }) => askForWholeCopy()),
   },
   {
     id: 'report',

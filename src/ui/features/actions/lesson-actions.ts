@@ -1,5 +1,5 @@
-import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { SITE_ADDRESSES } from '../../../words/site-pages.ts';
+import { siteHas } from '../../kit/site-parts.ts';
 import { lessonSupport } from '../../session/guide.ts';
 import type { Action } from './action.ts';
 import { LABELS } from './labels.ts';
@@ -26,7 +26,7 @@ export const LESSON_ACTIONS: readonly Action[] = [
   {
     id: 'figures',
     label: LABELS.lessons.figures,
-    enabled: () => !SINGLE_FILE_SITE,
+    enabled: () => siteHas('manual'),
     run: () => location.assign(SITE_ADDRESSES.figures),
   },
   {

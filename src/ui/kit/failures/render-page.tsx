@@ -1,6 +1,7 @@
 import { type ReactNode, startTransition } from 'react';
 import { createRoot } from 'react-dom/client';
 import { languageToOffer } from '../language.ts';
+import { siteHas } from '../site-parts.ts';
 import { Page } from './Page.tsx';
 
 /**
@@ -11,7 +12,7 @@ export function renderPage(root: Element, page: ReactNode): void {
   startTransition(() => createRoot(root).render(<Page>{page}</Page>));
   const offered = window === window.top ? languageToOffer() : undefined;
   // The page is whole without the offer.
-  if (offered)
+  if (offered && siteHas(offered))
     import('../LanguageOffer.tsx').then(
       ({ open }) => open(offered),
       () => {},

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { isFields } from '../../../model/api/unvalidated.ts';
 import { IDEAS } from '../../../model/view-addresses.ts';
-import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { QUESTIONS } from '../../kit/picture-text.ts';
+import { siteHas } from '../../kit/site-parts.ts';
 import { Entry, type EntryProps } from './Entry.tsx';
 import styles from './fields.module.css';
 import type { Fields } from './fields-in-text.ts';
@@ -146,7 +146,7 @@ function TaskFields({ place, ...task }: FieldsProps & { readonly place: number }
         <summary>{TEXT.fields.raw}</summary>
         {entryOf(task, 'solution', 'commands')}
         {entryOf(task, 'until', 'commands')}
-        {!SINGLE_FILE_SITE && (
+        {siteHas('manual') && (
           <a href="manual/reference/conditions.html" target="_blank" rel="noreferrer">
             {TEXT.fields.conditions}
           </a>

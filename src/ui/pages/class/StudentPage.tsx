@@ -1,10 +1,10 @@
 import { lazy } from 'react';
 import { useStore } from 'zustand';
-import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { LanguageSwitch } from '../../kit/LanguageSwitch.tsx';
 import { Logo } from '../../kit/Logo.tsx';
+import { siteHas } from '../../kit/site-parts.ts';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { Poll } from '../../lessons/teach/Poll.tsx';
 import type { Asked, TeachersScreen } from '../../lessons/teach/scene.ts';
@@ -47,7 +47,7 @@ export function StudentPage() {
             </p>
           )}
         </div>
-        {!isShown && !SINGLE_FILE_SITE && (
+        {!isShown && siteHas('manual') && (
           <a href="manual/index.html" target="_blank" rel="noreferrer">
             {STUDENT.manual}
           </a>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { keepForReload } from '../../features/runs/reload.ts';
 import { loadRunOfAddress } from '../../features/runs/runs.ts';
-import { keepForOffline } from '../../kit/offline.ts';
+import { keepForOffline } from '../../kit/offline/keep-used.ts';
 import { hasLesson } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
 import { stepOutOnBack } from '../../session/step-out.ts';

@@ -2,10 +2,12 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
 import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
+import { SITE } from '../../../words/site-pages.ts';
 import { BackupButtons, DeletionNotice } from '../../kit/backup/BackupControls.tsx';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { chooseFile } from '../../kit/files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
+import { siteHas } from '../../kit/site-parts.ts';
 import { Bar } from './Bar.tsx';
 import { addressOf, type Catalogue, type Listing, OPERATOR_LESSONS, onShelf } from './catalogue.ts';
 import { Done } from './Done.tsx';
@@ -115,9 +117,17 @@ function Own({ onOpen }: Pick<HomeProps, 'onOpen'>) {
           {TEXT.own.open}
         </button>
         <a href="../index.html?teach">{TEXT.own.write}</a>
-        {!SINGLE_FILE_SITE && <a href="../manual/index.html">{TEXT.manual}</a>}
+        {siteHas('manual') && <a href="../manual/index.html">{TEXT.manual}</a>}
+        {!SINGLE_FILE_SITE && (
+          <button type="button" onClick={keepOffline}>
+            {SITE.keepOffline}
+          </button>
+        )}
         <b role="status">{said}</b>
       </p>
     </footer>
   );
 }
+
+const keepOffline = (): void =>
+  void import('../../kit/offline/whole-copy.tsx').then(({ askForWholeCopy }) => askForWholeCopy());

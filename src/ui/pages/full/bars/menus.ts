@@ -2,7 +2,6 @@
 
 import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
-import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
@@ -10,6 +9,7 @@ import { actionItems, runAction } from '../../../features/actions/actions.ts';
 import { explainTranslation } from '../../../kit/LanguageSwitch.tsx';
 import { chooseLanguage } from '../../../kit/language.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
+import { siteHas } from '../../../kit/site-parts.ts';
 import { PHONE } from '../../../kit/use-media.ts';
 import { leaveForFreePlay } from '../../../session/follow-calls.ts';
 import { hasLesson } from '../../../session/guide.ts';
@@ -45,13 +45,15 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     checked: option === theme,
     run: () => preferences.setState({ theme: option }),
   }));
-  const languages = Object.entries(LANGUAGES).map(([code, label]) => ({
-    id: code,
-    label,
-    hint: code === 'en' ? undefined : SITE.machineTranslated,
-    checked: code === PAGE_TRANSLATION.code,
-    run: () => chooseLanguage(code),
-  }));
+  const languages = Object.entries(LANGUAGES)
+    .filter(([code]) => siteHas(code))
+    .map(([code, label]) => ({
+      id: code,
+      label,
+      hint: code === 'en' ? undefined : SITE.machineTranslated,
+      checked: code === PAGE_TRANSLATION.code,
+      run: () => chooseLanguage(code),
+    }));
   const about = { id: 'translation', label: SITE.aboutTranslation, run: explainTranslation };
   const credit = { id: 'credit', label: TEXT.menu.credit, run: () => void open('https://reactflow.dev/') };
   return [
@@ -59,7 +61,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     ...under(TEXT.menu.cluster, actions(['new-cluster', 'large-cluster', 'import', 'drill', 'bridge'])),
     ...under(TEXT.menu.run, actions(['open-run', 'history'], SHARING)),
     ...under(TEXT.menu.lessons, actions(['make-lesson', 'open-lesson'])),
-    ...under(TEXT.menu.page, [...actions(['keys', 'report'], ['present']), credit]),
+    ...under(TEXT.menu.page, [...actions(['keys', 'offline', 'report'], ['present']), credit]),
     ...under(TEXT.theme, themes),
     ...under(SITE.language, PAGE_TRANSLATION.code === 'en' ? languages : [...languages, about]),
   ];
@@ -69,7 +71,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
 function pageItems(session: Session): MenuItem[] {
   const isFree = !hasLesson(session);
   const play = (): void => (isFree ? undefined : leaveForFreePlay(session));
-  return sitePages(SINGLE_FILE_SITE !== undefined).map(({ id, label }) => ({
+  return sitePages(siteHas).map(({ id, label }) => ({
     id,
     label,
     isCurrent: id === 'play' && isFree,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { type KubernetesVersion, RELEASES, VERSIONS } from '../../../../model/versions/releases.ts';
-import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Choice } from '../../../kit/Field.tsx';
+import { siteHas } from '../../../kit/site-parts.ts';
 import { TEXT } from './new-cluster-text.ts';
 
 interface Props {
@@ -22,7 +22,7 @@ export function VersionChoice({ version, onChoose }: Props): ReactNode {
       hint={
         <>
           {RELEASES[version].isVerified ? TEXT.versionVerified : TEXT.versionUnverified}{' '}
-          {!SINGLE_FILE_SITE && (
+          {siteHas('manual') && (
             <a href="manual/engineers/versions.html" target="_blank" rel="noreferrer">
               {TEXT.versionDifferences}
             </a>

@@ -2,6 +2,7 @@ import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } f
 import { useStore } from 'zustand';
 import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { followEngine, terminalsStore } from '../../../features/terminal/terminals.ts';
+import { keepWholeCopy } from '../../../kit/offline/whole-copy.tsx';
 import { Problems } from '../../../lessons/player/Problems.tsx';
 import { skip } from '../../../lessons/player/runner.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
@@ -48,6 +49,8 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const element = useRef<HTMLElement>(null);
   const { isBlank, isSkipping = false, tool, spot } = useStore(wallStore(session));
   const lesson = useStore(lessonStore(session));
+  // A room's network may fail in the middle of a lecture.
+  useEffect(() => void keepWholeCopy(), []);
   const slide = useSlide();
   const { stop, hasNothingToTell } = slide;
   // While a stop is being prepared, nothing of the one before stays on the wall.

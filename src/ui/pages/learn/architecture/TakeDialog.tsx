@@ -18,6 +18,7 @@ import { Copyable } from '../../../kit/Copyable.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
 import { isLocalAddress } from '../../../kit/local-address.ts';
+import { siteHas } from '../../../kit/site-parts.ts';
 import { figureLine } from '../../embed/copy/recipes.ts';
 
 const TEXT = catalogue('architecture-export', english);
@@ -64,7 +65,7 @@ export default function TakeDialog({ onClose }: { onClose(): void }): ReactNode 
             {saving.message}
           </p>
         </div>
-        {!SINGLE_FILE_SITE && <EmbedLine />}
+        {siteHas('manual') && <EmbedLine />}
         {!SINGLE_FILE_SITE && <a href="../index.html?teach">{TEXT.lecture}</a>}
       </div>
     </Dialog>

@@ -2,9 +2,9 @@
 
 import { type CSSProperties, type ReactNode, useRef } from 'react';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
+import { siteHas } from '../../../kit/site-parts.ts';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
@@ -73,7 +73,7 @@ export function Frame({
       <header className={styles.header}>
         {header}
         {/* Work that is marked has no link that leads to the lessons and their solutions. */}
-        {!SINGLE_FILE_SITE && holds !== 'homework' && holds !== 'exam' && (
+        {siteHas('manual') && holds !== 'homework' && holds !== 'exam' && (
           <a
             className={styles.manual}
             href="../manual/learners/index.html"

@@ -1,0 +1,52 @@
+import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
+import { LOADED_CHANNEL, type OfflineRequest } from '../../../worker/offline/messages.ts';
+import { watchLoads } from '../../../worker/offline/watch-loads.ts';
+
+/** Until then the line belongs to the engine and to the first act. */
+const AFTER_MS = 4_000;
+const INSTALLED = '(display-mode: standalone), (display-mode: minimal-ui)';
+
+/** Has the browser keep the files that the reader uses, and all of them once the page is installed as an app. */
+export function keepForOffline(): void {
+  const keepWhole = (): void => void import('./whole-copy.tsx').then(({ keepWholeCopy }) => keepWholeCopy());
+  addEventListener('appinstalled', keepWhole);
+  setTimeout(async () => {
+    const registration = await register();
+    if (registration === undefined) return;
+    reportLoads(registration);
+    if (matchMedia(INSTALLED).matches) keepWhole();
+  }, AFTER_MS);
+}
+
+/** Undefined on plain http, in a private window or in a sandbox: the page then needs its server, as any other. */
+export async function register(): Promise<ServiceWorkerRegistration | undefined> {
+  if (import.meta.env.DEV) return undefined;
+  try {
+    // This script is in assets/, whichever page has loaded it.
+    return await navigator.serviceWorker.register(import.meta.url.replace(/assets\/[^/]*$/, 'offline.js'));
+  } catch {
+    // Without a network, a worker that is installed already may fail to register again.
+    return navigator.onLine ? undefined : navigator.serviceWorker?.getRegistration().catch(() => undefined);
+  }
+}
+
+/** The newest worker knows this page's build, even while an earlier one still serves it. */
+export function ask(
+  { installing, waiting, active }: ServiceWorkerRegistration,
+  request: OfflineRequest,
+  ...ports: MessagePort[]
+): void {
+  (installing ?? waiting ?? active)?.postMessage(request, ports);
+}
+
+function reportLoads(registration: ServiceWorkerRegistration): void {
+  const report = (addresses: readonly string[]): void =>
+    ask(registration, { keep: 'used', language: PAGE_TRANSLATION.code, addresses });
+  watchLoads(report);
+  const engines = new BroadcastChannel(LOADED_CHANNEL);
+  engines.onmessage = ({ data }) => Array.isArray(data) && report(data);
+  engines.postMessage('ask');
+  // After the tour, the page begins with other scripts than it did this time.
+  const { main = '', later = '' } = document.querySelector<HTMLElement>('script[data-main]')?.dataset ?? {};
+  report(`${main} ${later}`.split(' ').map((file) => new URL(file, location.href).href));
+}
