@@ -24,7 +24,7 @@ export default defineConfig({
     actionTimeout: 30_000,
     launchOptions: launchOptions(),
     storageState: { cookies: [], origins: [{ origin, localStorage: RETURNING }] },
-    // Each has a new profile, for which all files would be fetched for offline use.
+    // Each has a new profile, for which every test that presents would fetch the whole offline copy.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
   },

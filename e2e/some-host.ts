@@ -12,6 +12,8 @@ export interface SomeHost {
   readonly url: string;
   /** What was asked for in vain, or outside the path. */
   readonly missing: readonly string[];
+  /** The paths that it has answered. */
+  readonly sent: readonly string[];
   close(): void;
 }
 
@@ -32,6 +34,7 @@ export async function someHost(
 ): Promise<SomeHost> {
   const answer = filesOf(folder);
   const missing: string[] = [];
+  const sent: string[] = [];
   const server = createServer((request, response) => {
     const asked = request.url ?? '';
     const page = pages[asked];
@@ -39,6 +42,7 @@ export async function someHost(
     if (isCdn) response.setHeader('access-control-allow-origin', '*');
     response.on('finish', () => {
       if (response.statusCode !== 200) missing.push(asked);
+      else sent.push(asked);
     });
     if (page !== undefined) {
       response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(page);
@@ -58,6 +62,7 @@ export async function someHost(
   return {
     url: `http://127.0.0.1:${port}${path}`,
     missing,
+    sent,
     close: () => {
       server.closeAllConnections();
       server.close();

@@ -2,8 +2,9 @@ import { resolve } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
 import { CLUSTER } from '../../src/lessons/course/architecture.ts';
 import { COURSE, type LessonGroup } from '../../src/lessons/course/course.ts';
+import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { LESSON_SCHEMA, schemaJson } from '../../src/lessons/read/schema/lesson.ts';
-import { catalogueFor, type PageData } from '../../src/ui/pages/learn/catalogue.ts';
+import type { Catalogue, PageData } from '../../src/ui/pages/learn/catalogue.ts';
 import type { Translation, TranslationScope } from '../../src/words/catalogue.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
 import { translationOf } from '../texts/catalogues.ts';
@@ -95,6 +96,10 @@ async function translatedPagesOf(template: string): Promise<[fileName: string, h
   }
   return pages;
 }
+
+/** A lesson's page names other lessons by their titles, and says more only of the chapters that explain it. */
+const catalogueFor = ({ explainedIn = [] }: Lesson, catalogue: Catalogue): Catalogue =>
+  catalogue.map((one) => (explainedIn.includes(one.id) ? one : { id: one.id, shelf: one.shelf, title: one.title }));
 
 async function pagesOf(template: string): Promise<Map<string, string>> {
   const module = await staticIn();

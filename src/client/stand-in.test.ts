@@ -6,7 +6,7 @@ import { record } from '../worker/recorded/record.ts';
 import { RECORDED_SCRIPT } from '../worker/recorded/recording.ts';
 import { StandIn } from './stand-in.ts';
 
-const first = record();
+const first: ReturnType<typeof record> = JSON.parse(JSON.stringify(record()));
 const CREATE: ToWorker = { type: 'create', options: DEFAULT_CLUSTER, playing: true, speed: 'story' };
 
 beforeEach(() => void vi.stubGlobal('orreryData', { [RECORDED_SCRIPT]: withoutRepeats(JSON.stringify(first)) }));

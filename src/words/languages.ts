@@ -13,9 +13,3 @@ export function languageFor(tag: string | null | undefined): LanguageCode | unde
 
 /** For `lang` and `hreflang`. A browser chooses the shapes of Chinese characters by it. */
 export const tagOf = (code: string): string => (code === 'zh' ? 'zh-Hans' : code);
-
-/** The translation that a file of the built site belongs to, by its path. */
-export function languageOfFile(path: string): LanguageCode | undefined {
-  const code = /^(?:languages\/|learn\/(?=\w+\/)(?:stills\/)?|embed-stills\/)([a-z]+)\b/.exec(path)?.[1];
-  return isLanguage(code) && code !== 'en' ? code : undefined;
-}

@@ -1,7 +1,7 @@
 import { allowParts } from '../loading/part-scripts.ts';
+import { reportLoadsWhenAsked } from '../loading/watch-loads.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { piecesOf } from './frames/frame-pieces.ts';
-import { reportLoadsWhenAsked } from './offline/watch-loads.ts';
 import { type EngineScope, openEngine } from './open.ts';
 
 allowParts('engine');

@@ -1,6 +1,8 @@
 /** What a lean copy of Orrery leaves out: whatever the pages of the site neither load nor link to. */
+
+import { languageOfFile } from '../../loading/translated-files.ts';
 import { RECORDINGS_FOLDER } from '../../model/figures/recordings.ts';
-import { LANGUAGES, languageOfFile } from '../../words/languages.ts';
+import { LANGUAGES } from '../../words/languages.ts';
 import { LACKS_META } from '../../words/site-pages.ts';
 
 interface Part {

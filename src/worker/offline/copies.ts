@@ -1,5 +1,5 @@
 /** The offline copies, one cache for each build. A copy holds the files that the reader has used, unless it is whole. */
-import { languageOfFile } from '../../words/languages.ts';
+import { languageOfFile } from '../../loading/translated-files.ts';
 
 export interface Build {
   readonly id: string;

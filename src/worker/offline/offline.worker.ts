@@ -1,7 +1,8 @@
 /** The service worker: keeps what the reader has used, and on request the whole site, so that it opens without a network. */
+
+import type { OfflineAnswer, OfflineRequest } from '../../loading/offline-messages.ts';
 import { type Build, Copies, neverChanges } from './copies.ts';
 import { createFetchInTime } from './fetch-in-time.ts';
-import type { OfflineAnswer, OfflineRequest } from './messages.ts';
 
 /** Written by the build: scripts/build/classic-scripts.ts. */
 declare const BUILD: Build;

@@ -1,6 +1,6 @@
+import { LOADED_CHANNEL, type OfflineRequest } from '../../../loading/offline-messages.ts';
+import { watchLoads } from '../../../loading/watch-loads.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-import { LOADED_CHANNEL, type OfflineRequest } from '../../../worker/offline/messages.ts';
-import { watchLoads } from '../../../worker/offline/watch-loads.ts';
 
 /** Until then the line belongs to the engine and to the first act. */
 const AFTER_MS = 4_000;

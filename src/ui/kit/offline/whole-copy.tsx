@@ -2,9 +2,9 @@
 import { createPortal } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import english from '../../../languages/en/offline.json' with { type: 'json' };
+import type { OfflineAnswer } from '../../../loading/offline-messages.ts';
 import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
 import { catalogue, PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-import type { OfflineAnswer } from '../../../worker/offline/messages.ts';
 import { Button } from '../Button.tsx';
 import { ask, register } from './keep-used.ts';
 import styles from './whole-copy.module.css';

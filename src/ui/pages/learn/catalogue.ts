@@ -23,10 +23,6 @@ export interface PageData {
   readonly cluster?: Lesson['cluster'];
 }
 
-/** A lesson's page names other lessons by their titles, and says more only of the chapters that explain it. */
-export const catalogueFor = ({ explainedIn = [] }: Lesson, catalogue: Catalogue): Catalogue =>
-  catalogue.map((one) => (explainedIn.includes(one.id) ? one : { id: one.id, shelf: one.shelf, title: one.title }));
-
 export function titleOf({ lesson, isArchitecture }: PageData): string {
   if (lesson) return TEXT.pageTitle([lesson.title, lesson.tagline].filter(Boolean).join(': '));
   return isArchitecture ? TEXT.pageTitle(TEXT.architecture.title) : `${TEXT.heading} · ${TEXT.product}`;

@@ -1,4 +1,4 @@
-import { LOADED_CHANNEL } from './messages.ts';
+import { LOADED_CHANNEL } from './offline-messages.ts';
 
 /** Reports the addresses that this page or worker has loaded, and then each further one. */
 export function watchLoads(report: (addresses: string[]) => void): void {
