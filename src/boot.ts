@@ -3,13 +3,13 @@ import { isServerNear, startEngineEarly } from './client/early-engine.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { asksForShop, expectedOfFullPage, expectedOfLessonPage } from './ui/kit/expected-start.ts';
 import { isFirstVisit, keepTourInHistory } from './ui/kit/first-visit.ts';
-import { loadLanguage, wantedLanguage } from './ui/kit/language.ts';
+import { loadLanguage, loadPhrases, scriptOfLanguage, wantedLanguage } from './ui/kit/language.ts';
 import { warmUpFonts } from './ui/kit/warm-up-fonts.ts';
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;
 
 /** The lessons whose sentences are in the page itself. */
-const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ');
+const lessons = document.querySelector<HTMLMetaElement>('meta[name=orrery-lessons]')?.content.split(' ') ?? [];
 
 /** A first visit has scripts, styles and a recording of its own. */
 const ofVisit = dataset.visit !== undefined && isFirstVisit() ? dataset.visit.split(' ') : undefined;
@@ -38,7 +38,12 @@ const painted = new Promise((resolve) => {
   if (laterModules.length > 0 || ofVisit) void warmUpFonts();
 });
 
-void Promise.all([loadLanguage(wantedLanguage(), new URL('.', src).href, lessons), painted]).then(async () => {
+const language = wantedLanguage();
+const home = new URL('.', src).href;
+const words = loadLanguage(language, home);
+const phrases = language === 'en' ? [] : lessons.map((lesson) => loadPhrases(scriptOfLanguage(language, home), lesson));
+
+void Promise.all([words, ...phrases, painted]).then(async () => {
   if ((await styled).includes(false)) return reportFailure();
   // Each module runs as soon as it has arrived, and in a task of its own.
   for (const [index, module] of modules.entries()) {
@@ -95,8 +100,7 @@ function reportFailure(): void {
 
 /** To the same page inside that file. */
 function linkToSingleFile(): HTMLElement {
-  const home = new URL('.', src);
-  const page = location.pathname.slice(home.pathname.length);
+  const page = location.pathname.slice(new URL(home).pathname.length);
   const href = `${home}orrery.html?page=${page}${location.search.replace('?', '&')}${location.hash}`;
   return Object.assign(document.createElement('a'), { href, textContent: 'orrery.html' });
 }

@@ -8,6 +8,9 @@ import { LANGUAGES } from '../../src/words/languages.ts';
 import { outputTranslator } from '../../src/words/output-translator.ts';
 import { outputPhrasesOf, translationOf } from '../texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
+import { dataScript, gzipped, literalOf } from './data-script.ts';
+import { smallScript } from './small-script.ts';
+import { withoutRepeats } from './without-repeats.ts';
 
 /** The built page gets its messages parsed, and no parser. Everywhere else they are parsed when they are used. */
 export function compiledMessages(): Plugin {
@@ -33,20 +36,20 @@ export function languageScripts(): Plugin {
   return {
     name: 'language-scripts',
     applyToEnvironment: ({ name }) => name === 'client',
-    generateBundle() {
+    async generateBundle() {
+      // A lab's frame runs a language's script just before the player's, and cannot wait for anything.
+      const unpacker = await smallScript('loading/value-at-once.ts', 'unpacker');
       const groups = phraseGroups();
       for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
         const { catalogues, phrases, comma, spacing } = translationOf(code);
-        const adding = (sentences: readonly string[]): string =>
-          `Object.assign(globalThis.phrases??={},${JSON.stringify(Object.fromEntries(sentences.map((one) => [one, phrases[one]])))})`;
         const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
         const typography = `comma:${JSON.stringify(comma)},spacing:${spacing}`;
         const output = `output:(${outputTranslator})(${JSON.stringify(outputPhrasesOf(code))})`;
-        const fields = `code:"${code}",${typography},${output},script:document.currentScript.src,catalogues:${messages},phrases:${adding([])}`;
+        const fields = `code:"${code}",${typography},${output},script:document.currentScript.src,catalogues:unpacker.valueAtOnce(${literalOf(gzipped(withoutRepeats(messages)))}),phrases:globalThis.phrases??={}`;
         this.emitFile({
           type: 'asset',
           fileName: `languages/${code}.js`,
-          source: `globalThis.translation={${fields}};`,
+          source: `(()=>{${unpacker}\nglobalThis.translation={${fields}}})();`,
         });
         for (const [name, variable, words] of [
           ['lab', 'orreryLabWords', LAB_TRANSLATIONS[code]],
@@ -57,8 +60,11 @@ export function languageScripts(): Plugin {
             fileName: `languages/${code}-${name}.js`,
             source: asciiOnly(`globalThis.${variable}=${sourceOf(words)};`),
           });
-        for (const [name, sentences] of Object.entries(groups))
-          this.emitFile({ type: 'asset', fileName: `languages/${code}/${name}.js`, source: `${adding(sentences)};` });
+        for (const [name, sentences] of Object.entries(groups)) {
+          const own = Object.fromEntries(sentences.map((one) => [one, phrases[one]]));
+          const script = `${code}/${name}.js`;
+          this.emitFile({ type: 'asset', fileName: `languages/${script}`, source: dataScript(script, own) });
+        }
       }
     },
   };

@@ -30,7 +30,11 @@ export function lessonScripts(): Plugin {
         const { present, released } = scriptsOfLesson(id, hash);
         hashes[id] = hash;
         this.emitFile({ type: 'asset', fileName: `assets/${present}`, source: dataScript(present, lesson) });
-        this.emitFile({ type: 'asset', fileName: `assets/${released}`, source: dataScript(released, texts, lesson) });
+        this.emitFile({
+          type: 'asset',
+          fileName: `assets/${released}`,
+          source: dataScript(released, texts, { basis: lesson }),
+        });
       }
     },
     resolveId: { filter: { id: /\/lessons\/built-in\.ts$/ }, handler: () => LOADER },

@@ -32,7 +32,7 @@ export function recordedStart(): Plugin {
         [RECORDED_VISIT_SCRIPT]: visit.record(),
       };
       for (const [name, recording] of Object.entries(recordings))
-        this.emitFile({ type: 'asset', name: `${name}.js`, source: dataScript(name, recording) });
+        this.emitFile({ type: 'asset', name: `${name}.js`, source: dataScript(name, recording, { isPlain: true }) });
     },
     generateBundle: {
       // Vite's own plugin adds the engine's script.

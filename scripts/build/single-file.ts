@@ -5,12 +5,11 @@
  * looks like a folder, so pages must use the plain name `location`, and not `window.location`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join, posix, resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { build, type Rolldown } from 'vite';
-import { toBase91 } from '../../src/single-file/base91.ts';
+import { join, posix } from 'node:path';
 import { ADDITIONS_ID, FILES_ID, MODULE_PREFIX, SINGLE_FILE } from '../../src/single-file/contents.ts';
 import { filesForOffline } from './classic-scripts.ts';
+import { gzipped, plainScript } from './data-script.ts';
+import { smallScript } from './small-script.ts';
 import { withoutRepeats } from './without-repeats.ts';
 
 const BINARY: Readonly<Record<string, string>> = { '.woff2': 'font/woff2', '.gif': 'image/gif', '.jpg': 'image/jpeg' };
@@ -24,7 +23,7 @@ export async function writeSingleFile(outDir: string): Promise<void> {
   const read = (path: string): string => {
     const bytes = readFileSync(join(outDir, path));
     const type = BINARY[posix.extname(path)];
-    return type === undefined ? bytes.toString() : `data:${type};base64,${bytes.toString('base64')}`;
+    return type === undefined ? plainScript(bytes.toString()) : `data:${type};base64,${bytes.toString('base64')}`;
   };
   const files = Object.fromEntries(paths.map((path) => [path, relocated(path, read(path), new Set(paths), read)]));
   const html = `<!doctype html>
@@ -39,7 +38,7 @@ export async function writeSingleFile(outDir: string): Promise<void> {
 <noscript>Orrery runs a Kubernetes cluster in this page, which needs JavaScript.</noscript>
 <!-- All of Orrery is in this file, compressed. The licences of what it contains are at ${SINGLE_FILE}?page=LICENSES.txt -->
 <script type="application/json" id="${ADDITIONS_ID}">{}</script>
-<script type="text/plain" id="${FILES_ID}">${toBase91(gzipSync(withoutRepeats(JSON.stringify(files)), { level: 9 }))}</script>
+<script type="text/plain" id="${FILES_ID}">${gzipped(withoutRepeats(JSON.stringify(files)))}</script>
 <script>${await startScript()}</script>
 </body>
 </html>
@@ -63,13 +62,7 @@ function relocated(path: string, text: string, paths: ReadonlySet<string>, read:
 }
 
 async function startScript(): Promise<string> {
-  const input = resolve(import.meta.dirname, '../../src/single-file/start.ts');
-  const { output } = (await build({
-    configFile: false,
-    logLevel: 'warn',
-    publicDir: false,
-    build: { write: false, modulePreload: false, rolldownOptions: { input, output: { format: 'iife' } } },
-  })) as Rolldown.RolldownOutput;
-  if (/<\/script|<!--/i.test(output[0].code)) throw new Error(`${input} cannot stand inside a script element.`);
-  return output[0].code;
+  const code = await smallScript('single-file/start.ts');
+  if (/<\/script|<!--/i.test(code)) throw new Error('src/single-file/start.ts cannot stand inside a script element.');
+  return code;
 }

@@ -43,7 +43,7 @@ export function stills(): Plugin {
         for (const [id, layout, drawing] of await own.drawingsOf(openings)) {
           const [name, basis] = stillScriptsOf(id, code, layout);
           drawings.set(name, drawing);
-          const source = dataScript(name, drawing, basis && drawings.get(basis));
+          const source = dataScript(name, drawing, { basis: basis && drawings.get(basis) });
           this.emitFile({ type: 'asset', fileName: `learn/${name}`, source });
         }
       }

@@ -2,7 +2,7 @@
 
 export const SINGLE_FILE = 'orrery.html';
 
-/** The element with all files of the site, as JSON without its repeats, gzipped, in base 91. A binary file is a `data:` URL. */
+/** The element with all files of the site, in the form of a data script's text. A binary file is a `data:` URL. */
 export const FILES_ID = 'orrery-files';
 export type Files = Readonly<Record<string, string>>;
 

@@ -1,8 +1,7 @@
 /** The script of orrery.html. It unpacks the site, and turns the document into the page that the address names. */
 
-import { withRepeats } from '../loading/repeats.ts';
+import { jsonIn } from '../loading/data-scripts.ts';
 import { Addresses } from './addresses.ts';
-import { fromBase91 } from './base91.ts';
 import { ADDITIONS_ID, type Additions, FILES_ID, type Files, SINGLE_FILE } from './contents.ts';
 import { redirectLoading } from './loading.ts';
 import { locationIn, redirectNavigation } from './navigation.ts';
@@ -19,7 +18,7 @@ start().catch((error: unknown) => {
 async function start(): Promise<void> {
   const own = `<!doctype html>\n${document.documentElement.outerHTML}`;
   const additions: Additions = JSON.parse(contentOf(ADDITIONS_ID));
-  const files: Files = { ...(await unpacked(contentOf(FILES_ID))), ...additions.files, [SINGLE_FILE]: own };
+  const files: Files = { ...JSON.parse(await jsonIn(contentOf(FILES_ID))), ...additions.files, [SINGLE_FILE]: own };
   const addresses = new Addresses(location.href, additions.start !== undefined);
   redirectNavigation(addresses);
   // A learning platform may add parameters of its own.
@@ -40,11 +39,6 @@ async function start(): Promise<void> {
   };
   redirectLoading(addresses, files);
   await show(new DOMParser().parseFromString(files[path] as string, 'text/html'));
-}
-
-async function unpacked(packed: string): Promise<Files> {
-  const unzipped = new Blob([fromBase91(packed)]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return JSON.parse(withRepeats(await new Response(unzipped).text()));
 }
 
 /** Takes the page's styles first, then its content, and then its scripts, as a browser would. */

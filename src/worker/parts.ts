@@ -4,7 +4,7 @@ import type { ToWorker } from '../model/channel/messages.ts';
 /** Fetches the script of a part. */
 export type Download = (name: PartName) => Promise<{ default: object }>;
 
-/** The build makes a script of each file in that folder (scripts/build/engine-parts.ts). */
+/** The build makes a script of each file in that folder (scripts/build/part-scripts.ts). */
 export const download: Download = (name) => {
   if (name === 'comparison') return import('./comparison/side-by-side.ts');
   if (name === 'drill') return import('../own-app/play/index.ts');

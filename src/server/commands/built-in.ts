@@ -17,7 +17,7 @@ export const lessonIds: typeof FromSource.lessonIds = () => [...hashes().keys()]
 
 export const loadLesson: typeof FromSource.loadLesson = async (id) => {
   const hash = hashes().get(id);
-  return hash === undefined ? undefined : (read<Lesson | null>(scriptsOfLesson(id, hash).present) ?? undefined);
+  return hash === undefined ? undefined : ((await read<Lesson | null>(scriptsOfLesson(id, hash).present)) ?? undefined);
 };
 
 export const loadReleasedTexts: typeof FromSource.loadReleasedTexts = async (id) => {
@@ -27,7 +27,7 @@ export const loadReleasedTexts: typeof FromSource.loadReleasedTexts = async (id)
   return read(released, present);
 };
 
-function read<Value>(name: string, basis?: string): Value {
+function read<Value>(name: string, basis?: string): Promise<Value> {
   const self = {};
   for (const script of [basis ?? [], name].flat())
     runInNewContext(readFileSync(join(ASSETS, script), 'utf8'), { self });

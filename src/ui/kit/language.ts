@@ -1,4 +1,5 @@
 import { type LanguageCode, languageFor, tagOf } from '../../words/languages.ts';
+import { loadData } from './load-data.ts';
 import { loadFile } from './load-file.ts';
 import { store, stored } from './stored.ts';
 
@@ -23,20 +24,25 @@ export function languageToOffer(): LanguageCode | undefined {
   return preferred === 'en' ? undefined : preferred;
 }
 
-/** Brings a language's words from Orrery's folder, with those lessons' phrases; when they do not come, the page stays English. */
-export async function loadLanguage(code: LanguageCode, home: string, lessons: readonly string[] = []): Promise<void> {
+export const scriptOfLanguage = (code: LanguageCode, home: string): string => `${home}languages/${code}.js`;
+
+/** Brings a language's words from Orrery's folder; when they do not come, the page stays English. */
+export async function loadLanguage(code: LanguageCode, home: string): Promise<void> {
   if (code === 'en') return;
   document.documentElement.lang = tagOf(code);
-  const script = `${home}languages/${code}.js`;
-  const words = loadFile(script).catch(() => {
+  await loadFile(scriptOfLanguage(code, home)).catch(() => {
     document.documentElement.lang = 'en';
   });
-  await Promise.all([words, ...lessons.map((lesson) => loadPhrases(script, lesson))]);
 }
 
 /** Adds a lesson's phrases to the language with that script. If they do not come, the lesson stays English. */
-export const loadPhrases = (script: string, lesson: string): Promise<void> =>
-  loadFile(script.replace(/\.js$/, `/${lesson}.js`)).catch(() => {});
+export async function loadPhrases(script: string, lesson: string): Promise<void> {
+  const [, folder = '', code] = /^(.*\/)(.*)\.js$/.exec(script) ?? [];
+  const phrases = await loadData<object>(folder, `${code}/${lesson}.js`).catch(() => ({}));
+  // The language's own script may come later, and takes the same object.
+  const scope = globalThis as { phrases?: object };
+  scope.phrases = Object.assign(scope.phrases ?? {}, phrases);
+}
 
 /** Loads the page again in another language. */
 export function chooseLanguage(code: string): void {

@@ -1,6 +1,7 @@
 /** The runs with which most pages begin are played during the build, and each is a script beside the engine's. */
 import type { Position, Snapshot } from '../../engine/cluster.ts';
-import { type DataScope, dataOf } from '../../loading/data-scripts.ts';
+import { type DataScope, textOf } from '../../loading/data-scripts.ts';
+import { valueAtOnce } from '../../loading/value-at-once.ts';
 import type { RunInput, RunRecord } from '../../model/runs/run.ts';
 import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/run-start.ts';
 
@@ -44,7 +45,7 @@ export function importRun(start: RunStart): RecordedRun | undefined {
   if (index < 0) return undefined;
   try {
     scope.importScripts(scriptOfRun(scope.engineUrl ?? scope.location.href, index));
-    return dataOf<RecordedRun>(RECORDED_RUN);
+    return valueAtOnce<RecordedRun>(textOf(RECORDED_RUN));
   } catch {
     return undefined;
   } finally {
