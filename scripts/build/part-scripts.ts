@@ -110,7 +110,8 @@ function firstScriptOf({ entry, owner, first, parts }: Entry, inOrder: Order, co
     `loaded:{},arrived:${ARRIVED}`,
     `needs:${JSON.stringify(Object.fromEntries(needs))}`,
     ...(owner === 'orreryFigure' ? [`parts:${JSON.stringify(Object.fromEntries(byName))}`] : []),
-    `require:(file)=>${scripts}.loaded[file]??${scripts}.load(file)`,
+    // An entry in another folder names the same files by other paths.
+    `require:(path,file="./"+path.split("/").pop())=>${scripts}.loaded[file]??${scripts}.load(file)`,
   ];
   const calls = first.map((chunk) => {
     const code = core?.chunks.includes(chunk) ? `${scripts}.arrived[${keyOf(chunk)}]` : functionOf(chunk);
