@@ -39,7 +39,7 @@ test('a figure with a lean copy plays, exports and opens in Orrery, which offers
     const opening = context.waitForEvent('page');
     await page.locator('a[role=menuitem][href]').click();
     const orrery = await opening;
-    await expect(object(orrery, 'Pod', 'extra')).toBeVisible(SLOW);
+    await expect(object(orrery, 'Pod', 'extra').first()).toBeVisible(SLOW);
     await button(upperBar(orrery), say('site.product')).click();
     await expect(menuItem(orrery, say('site.pages.learn'))).toBeVisible();
     await expect(orrery.getByRole('menu')).not.toContainText(new RegExp(`${say('site.pages.manual')}|Deutsch`));

@@ -259,7 +259,7 @@ function sizes(): readonly Size[] {
 
 /** What is measured of the pages is what the sources say now, not what somebody built before. */
 function buildPages(): void {
-  const { status } = spawnSync(process.execPath, [resolve('scripts/build/main.mjs'), '--no-types'], {
+  const { status } = spawnSync(process.execPath, [resolve('scripts/build/main.mjs')], {
     stdio: ['ignore', 'ignore', 'inherit'],
   });
   if (status !== 0) process.exit(1);

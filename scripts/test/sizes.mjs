@@ -1,7 +1,7 @@
 // `npm run size`: a browser makes each journey of scripts/test/size-journeys.mjs with an empty cache, and a server notes what
 // it fetches. Each file counts once, gzipped, but with a service worker each request counts. It also measures the package and
 // a lean site on disk. Whatever is above its budget fails.
-// `--no-manual` leaves out what needs the gallery, `--files` lists the files, and `--json` prints data and fails no budget.
+// `--no-manual` leaves out what needs the gallery, such as the package, `--files` lists the files, and `--json` prints data and fails no budget.
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
