@@ -155,12 +155,14 @@ export function offlineFiles(): Plugin {
   return {
     name: 'offline-files',
     applyToEnvironment: ({ name }) => name === 'offline',
-    renderChunk(code) {
+    // After the minifier, so that `kube-orrery copy --lean` finds the list as JSON.
+    generateBundle(_, bundle) {
       const { outDir } = this.environment.config.build;
       const files = filesForOffline(outDir);
       const hash = createHash('sha256');
       for (const file of files) hash.update(readFileSync(join(outDir, file)));
-      return `self.BUILD = ${JSON.stringify({ id: hash.digest('hex').slice(0, 12), files })};\n${code}`;
+      const worker = bundle['offline.js'] as Rolldown.OutputChunk;
+      worker.code = `self.BUILD = ${JSON.stringify({ id: hash.digest('hex').slice(0, 12), files })};\n${worker.code}`;
     },
   };
 }
