@@ -34,7 +34,7 @@ const BUDGETS = {
 };
 
 const KB = 1000;
-const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
+const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
 /** The address of a page that a journey brings itself. */
 const OWN_PAGE = 'docs.html';
 /** Never a verdict on speed: a busy machine only takes longer. */
