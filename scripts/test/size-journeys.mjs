@@ -123,10 +123,9 @@ async function lab({ page, open, reached }) {
 
 /** The other journeys block service workers. */
 async function firstMinute({ page, reached }) {
-  // The page's timers run as usual, but the journey need not wait for them.
-  await page.clock.install();
   await playFreely(page);
-  await page.clock.fastForward(60_000);
+  // A mocked clock would also hide from the page how near its server is, and it would fetch less.
+  await page.waitForFunction(() => performance.now() > 60_000, null, { polling: 1_000 });
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
   await reached('first minute of free play');
   await page.keyboard.press('Escape');
@@ -143,6 +142,8 @@ async function playToEnd(page) {
 }
 
 export const JOURNEYS = [
+  // It takes longest, and the others are made meanwhile.
+  { walk: firstMinute, hasServiceWorker: true },
   { walk: firstVisit },
   { walk: lesson },
   { walk: freePlay },
@@ -150,5 +151,4 @@ export const JOURNEYS = [
   { walk: figure, needsManual: true },
   { walk: liveFigure },
   { walk: lab },
-  { walk: firstMinute, hasServiceWorker: true },
 ];

@@ -26,7 +26,7 @@ const BUDGETS = {
   'live figure': 1_190,
   // lab.js may have 15 kB, and the rest is the page that loads it.
   'lab before the first click': 15.1,
-  'offline copy': 9_240,
+  'offline copy': 7_400,
   // These three are limits that the manual promises.
   'first minute of free play': 2_500,
   'unpacked package': 50_000,
