@@ -11,7 +11,7 @@ import { Performer, stepHostOf } from '../../src/runs/steps/performer.ts';
 import type { Size } from '../../src/scene/kit/geometry.ts';
 import type { View } from '../../src/scene/kit/scene.ts';
 import { loadView } from '../../src/scene/views.ts';
-import { guidanceAt, SCENARIO_LAYERS } from '../../src/ui/lessons/guide/in-frame.ts';
+import { SCENARIO_LAYERS, stagingAt } from '../../src/ui/lessons/guide/in-frame.ts';
 import { PICTURED_WORKERS, STILL_SIZES, type Still } from '../../src/ui/pages/embed/picture.ts';
 import { pictureOf } from '../../src/ui/pages/embed/player/picture-of.ts';
 import { touchableDrawingOf } from '../../src/ui/pages/embed/player/still-drawing.ts';
@@ -49,7 +49,7 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
     const layers = SCENARIO_LAYERS[name];
     const choices = layers === undefined ? undefined : { layers };
     const draw = (view: View, size: Size) =>
-      answered(view, watched, { hasControls: false, step, only: stop.show, choices, guided: guidanceAt(stop) }, size);
+      answered(view, watched, { hasControls: false, step, only: stop.show, choices, staging: stagingAt(stop) }, size);
     return { name, title, say: stop.say, step, state: watched.state, draw };
   });
 }

@@ -4,7 +4,7 @@ import { createCluster, type SimulatedCluster } from '../../src/engine/cluster.t
 import { loadAllParts } from '../../src/engine/parts.ts';
 import { answered, type WatchedCluster, watchCluster } from '../../src/headless/scene.ts';
 import { type Lesson, shownAt, viewAt } from '../../src/lessons/format/lesson.ts';
-import { guidanceOf, hidesEarlierCommands, narrowingAt } from '../../src/lessons/format/stop-picture.ts';
+import { hidesEarlierCommands, narrowingAt, stagingOf } from '../../src/lessons/format/stop-picture.ts';
 import { enter } from '../../src/lessons/play/stops.ts';
 import { stopDataOf } from '../../src/lessons/walk/visits.ts';
 import { stepHostOf } from '../../src/runs/steps/performer.ts';
@@ -37,14 +37,15 @@ export function openingsOf(lessons: readonly (readonly [id: string, lesson: Less
       const { stop } = stopData;
       const narrow = narrowingAt(lesson, 0, entry);
       const focus: Focus = {
-        guided: guidanceOf(stop),
+        staging: stagingOf(stop, {
+          parts: { context: narrow === undefined },
+          secrets: { before: hidesEarlierCommands(stop) ? entry.at : undefined },
+        }),
         only: shownAt(lesson, 0),
         points: stop.look,
         choices: stop.choices,
-        commandsFrom: hidesEarlierCommands(stop) ? entry.at : undefined,
         hasControls: false,
         isLive: true,
-        isNarrowed: narrow !== undefined,
       };
       const watched = { cluster, state: narrow?.(state) ?? state };
       return { id, address: viewAt(lesson, 0) as string, watched, focus };

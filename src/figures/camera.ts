@@ -16,12 +16,13 @@ import { boxesNamed, outlinesOf, tintOf } from '../scene/figure/highlight.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
 import { pictureScene } from '../scene/figure/picture.ts';
 import type { Plan } from '../scene/figure/plan.ts';
-import type { Chain, FigureFocus, Focus } from '../scene/kit/focus.ts';
+import type { Chain, Focus } from '../scene/kit/focus.ts';
 import { overlaps, pathOf, point, pointAt, type Rect, rect } from '../scene/kit/geometry.ts';
 import { messageMarks, pathsIn } from '../scene/kit/motion.ts';
 import type { Box, Scene } from '../scene/kit/scene.ts';
 import { type Rewording, reworded, rewordingOf, withWords } from '../scene/kit/sheet/own-words.ts';
 import type { Picture } from '../scene/kit/sheet/sheet.ts';
+import { combined, type Staging } from '../scene/kit/staging.ts';
 import { loadPicture } from '../scene/pictures.ts';
 import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { partNamed } from './architecture.ts';
@@ -33,6 +34,7 @@ import { faultsOf } from './lesson.ts';
 import { MapCamera } from './map-camera.ts';
 import { COUNTERS, counterOf } from './phrases.ts';
 import { usersAmong } from './requests.ts';
+import { captioned, IN_TEXT } from './staging.ts';
 import type { StoryMoment } from './story.ts';
 
 const maps = new Map<string, ViewMaker>();
@@ -84,7 +86,7 @@ export class Camera {
   readonly #settled: ReadonlySet<string>;
   readonly #placed = new Set<string>();
   readonly #leftOut = new Set<string>();
-  readonly #colourOf: FigureFocus['colourOf'];
+  readonly #colourOf: Staging['colourOf'];
   readonly #rewording: Rewording | undefined;
   readonly #relabel: Rewording | undefined;
   readonly #figure: Figure;
@@ -112,7 +114,7 @@ export class Camera {
     this.#relabel = figure.parts ? this.#rewording : this.#rewording && rewordingOf(words, () => {});
     this.#focus = {
       hasControls: false,
-      ...(figure.interactive && { guided: { touch: ['plug/*', 'scale-*'], hasNote: false, isSilent: true } }),
+      ...(figure.interactive && { staging: captioned(['plug/*', 'scale-*']) }),
       only: show.length > 0 && !show.includes('all') ? show : undefined,
       choices: { ...usualChoices(figure), ...choices },
     };
@@ -198,13 +200,14 @@ export class Camera {
     const size = { width, height };
     const watched = this.#watched;
     const [idea = '', subject = ''] = names;
-    const figure = { settled: this.#settled, placed: this.#placedPods(), colourOf: this.#colourOf, hides: this.#hides };
+    const memory = { settled: this.#settled, placed: this.#placedPods() };
+    const staging = combined(focus.staging, IN_TEXT, { colourOf: this.#colourOf, hides: this.#hides });
     const picture = view === 'idea/NAME' ? pictures.get(idea) : undefined;
     if (picture !== undefined) {
       const framing = { subject, bands, isNarrow: layout === 'narrow', counter: this.#counter(), kept: this.#kept };
       // It stays the subject when the object that was named is gone.
       this.#selection ??= this.#named();
-      const about = { ...focus, figure, selection: this.#selection };
+      const about = { ...focus, staging: combined(captioned(), staging), memory, selection: this.#selection };
       return answered((state, own) => pictureScene(picture, state, own, framing), watched, about, size);
     }
     if (view === '') {
@@ -216,7 +219,7 @@ export class Camera {
       const { plan, ...scene }: FigureScene = answered(
         (state, own) => this.#map.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }),
         watched,
-        { ...focus, figure },
+        { ...focus, staging, memory },
         size,
       );
       this.plan = plan;
@@ -226,7 +229,12 @@ export class Camera {
     if (!maker) throw new Error(`The view ${view} has not been loaded.`);
     if (view !== 'architecture') return answered(maker(...names), watched, focus, size);
     const room = architectureRoom(layout, focus.choices?.room === 'slide');
-    return answered(maker(), watched, { ...focus, figure: { ...figure, hides: this.#leavesOut }, isLive: true }, room);
+    return answered(
+      maker(),
+      watched,
+      { ...focus, staging: { ...staging, hides: this.#leavesOut }, memory, isLive: true },
+      room,
+    );
   }
 
   /** Unless its address names a subject, a picture is about what the figure's commands name, or else its users. */

@@ -20,6 +20,7 @@ import { BAD, INK, SOFT } from '../scene/kit/colours.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import { workersOf, zoneOf } from '../scene/kit/sheet/nodes.ts';
 import { Sheet } from '../scene/kit/sheet/sheet.ts';
+import { combined } from '../scene/kit/staging.ts';
 import type { Pooling } from '../scene/map/contents/columns.ts';
 import type { Remark } from '../scene/map/contents/index.ts';
 import { type FigureMap, type FigureOptions, figureMap } from '../scene/map/figure.ts';
@@ -40,6 +41,7 @@ import {
 } from './map-parts.ts';
 import { usersAmong } from './requests.ts';
 import { keysOfParts, namedObjects, recordsIn, workloadsInOrder } from './shown-objects.ts';
+import { captioned } from './staging.ts';
 
 export interface MapExposure {
   readonly layout: FigureLayout;
@@ -115,12 +117,18 @@ export class MapCamera {
     // A page from an earlier build may bring a plan that has no map.
     const isFinal = exposure.isFinal && plan?.map !== undefined;
     const planned = plan?.map?.heights[layout];
-    const guided = focus.guided ?? { touch: [], hasNote: false, isSilent: true };
+    const staging = combined(captioned(), focus.staging);
     const lacksRoom = this.#figure.layers !== undefined && (plan?.map?.lacksRoom || hasPodWithoutRoom(state));
     const struck = [...new Set([...(plan?.map?.struck ?? []), ...struckControlPlanes(state)])];
     const sheet = new Sheet(state, focus, false);
     const arrivals = workloadsInOrder(sheet, this.#figure);
-    const own = { ...focus, guided, hasControls: false, only: undefined, order: this.#order, arrivals };
+    const own = {
+      ...focus,
+      staging,
+      hasControls: false,
+      only: undefined,
+      memory: { ...focus.memory, order: this.#order, arrivals },
+    };
     const options = { ...this.#options(sheet, exposure, lacksRoom), struck };
     const drawAt = (height?: number): FigureMap => figureMap(state, own, { width: paper.width, height }, options);
     // Where no build has measured the film, its first frame decides.
@@ -172,7 +180,7 @@ export class MapCamera {
         .filter(([name]) => show.includes(name) && /^(Node)?$/.test(kindOfPart(name)) && !name.includes('/'))
         .map(([name, words]) => noteOf(name, `${name} · ${words}`)),
       readings: this.#readings(sight),
-      hidesLosses: countsLosses || sheet.focus.figure?.hides('lost requests') === true,
+      hidesLosses: countsLosses || sheet.focus.staging?.hides?.('lost requests') === true,
       usersNote: isOfParts ? noteOnUsers(traffic) : undefined,
       nodeNotes: sharesColumns ? notesOnColumns(traffic, this.#pooling) : new Map(),
       needs: { perNode: plan?.map?.perNode ?? {}, versions: plan?.map?.versions ?? {} },

@@ -1,13 +1,14 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { Entry, StopData } from '../lessons/format/calls.ts';
 import { controlsOf, type Lesson, shownAt, viewAt } from '../lessons/format/lesson.ts';
-import { narrowingAt } from '../lessons/format/stop-picture.ts';
+import { besideTask, narrowingAt } from '../lessons/format/stop-picture.ts';
 import type { Flaw } from '../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../lessons/prove/proof.ts';
 import { isNamed } from '../model/shown-parts.ts';
 import { filled } from '../model/steps/steps.ts';
 import { isLessonMap, isMap, isViewAddress } from '../model/view-addresses.ts';
 import type { Box } from '../scene/kit/scene.ts';
+import { illustration } from '../scene/kit/staging.ts';
 import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
 
 export const ROOMS = { 'a desk': { width: 760, height: 660 }, 'a phone': { width: 388, height: 460 } };
@@ -51,8 +52,8 @@ export class PictureCheck implements Observer {
       return {};
     }
     const view = this.#views(address);
-    const guided = { touch: ['*', ...touch], hasNote: false, isSilent: false, isBesideTask: isLessonMap(address) };
-    const focus = { guided, choices: stop.choices, only: shownAt(lesson, index), hasControls: false, isLive: true };
+    const staging = (isLessonMap(address) ? besideTask : illustration)(['*', ...touch]);
+    const focus = { staging, choices: stop.choices, only: shownAt(lesson, index), hasControls: false, isLive: true };
     const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
     const look = ({ cluster, state }: WatchedCluster = this.#watched): void => {
       cluster.publish();

@@ -3,7 +3,7 @@ import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { loadAllParts } from '../engine/parts.ts';
 import { controlsOf, type Lesson, shownAt, type Task, viewAt } from '../lessons/format/lesson.ts';
 import { filesAt } from '../lessons/format/stop-files.ts';
-import { narrowingAt } from '../lessons/format/stop-picture.ts';
+import { besideTask, narrowingAt } from '../lessons/format/stop-picture.ts';
 import { isForPicture, type TaskMark } from '../lessons/format/tasks.ts';
 import { variablesOf } from '../lessons/format/variation.ts';
 import { solveTasks, tickTasks } from '../lessons/mark/tasks.ts';
@@ -15,6 +15,7 @@ import { Performer, stepHostOf } from '../runs/steps/performer.ts';
 import { Watch } from '../runs/steps/watch.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { commandOf, doing, scale } from '../scene/kit/sheet/acts.ts';
+import { illustration } from '../scene/kit/staging.ts';
 import { loadView } from '../scene/views.ts';
 import { answered, type WatchedCluster, watchCluster } from './scene.ts';
 
@@ -57,11 +58,11 @@ export async function movesOf(lesson: Lesson, seed = 1): Promise<StopMoves[]> {
     if (stop.touch && stop.tasks) {
       const address = filled(viewAt(lesson, i) ?? '', names);
       const view = await loadView(address);
-      const guided = { touch: controlsOf(stop), hasNote: false, isSilent: false, isBesideTask: isLessonMap(address) };
+      const staging = (isLessonMap(address) ? besideTask : illustration)(controlsOf(stop));
       const narrow = narrowingAt(lesson, i, entry);
       const draw: Draw = ({ cluster, state }, choices) => {
         cluster.publish();
-        const focus = { guided, choices: { ...stop.choices, ...choices }, only: shownAt(lesson, i), isLive: true };
+        const focus = { staging, choices: { ...stop.choices, ...choices }, only: shownAt(lesson, i), isLive: true };
         return answered(view, { cluster, state: narrow?.(state) ?? state }, focus, ROOM).boxes;
       };
       found.push({ stop: i, tasks: solve(host.cluster, tasks, draw, (task) => isForPicture(stop, task)) });

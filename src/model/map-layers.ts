@@ -22,17 +22,17 @@ export interface LayerSources {
   readonly only?: readonly string[];
   /** `machines` is the map with the whole architecture. */
   readonly view?: string;
-  /** There, the map opens with the whole architecture at either address, and no story changes that. */
-  readonly isFreePlay?: boolean;
+  /** A steady map opens with the whole architecture at either address, and no story changes that. */
+  readonly isSteady?: boolean;
   readonly story?: readonly Pick<Beat, 'actors' | 'followers' | 'objects'>[];
 }
 
-export function shownLayers({ chosen, only, view, isFreePlay, story = [] }: LayerSources): MapLayer[] {
+export function shownLayers({ chosen, only, view, isSteady, story = [] }: LayerSources): MapLayer[] {
   const own = chosen === undefined ? undefined : parseLayers(chosen);
   if (own !== undefined) return own;
   if (only !== undefined) return MAP_LAYERS.filter((layer) => PARTS[layer]?.some((part) => showsPart(only, part)));
   if (view === 'fleet') return ['traffic', 'components'];
-  return view === 'machines' || isFreePlay ? ['traffic', 'components', 'rules'] : layersFor(story);
+  return view === 'machines' || isSteady ? ['traffic', 'components', 'rules'] : layersFor(story);
 }
 
 const PARTS: Readonly<Partial<Record<MapLayer, readonly string[]>>> = {

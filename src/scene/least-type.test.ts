@@ -4,20 +4,21 @@ import { answered } from '../headless/scene.ts';
 import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
 import { clusterOf } from '../testing/scenes/clusters.ts';
 import { flawsOf } from '../testing/scenes/flaws.ts';
+import { stagingAt } from '../ui/lessons/guide/in-frame.ts';
+import { onSlide } from '../ui/lessons/guide/on-slide.ts';
 import type { Focus } from './kit/focus.ts';
 import type { Size } from './kit/geometry.ts';
 import type { Scene } from './kit/scene.ts';
+import { isFar } from './kit/staging.ts';
 import { loadView } from './views.ts';
-
-const GUIDED = { touch: [], hasNote: false, isSilent: false };
 
 /** Present mode enlarges a scene so that 12 px become 20. */
 const ROOMS: readonly (readonly [name: string, least: number, size: Size, focus: Focus])[] = [
   ['a desktop', 15, { width: 1440, height: 748 }, { hasControls: true }],
-  ['beside a terminal', 15, { width: 800, height: 748 }, { hasControls: true, hasDock: true }],
+  ['beside a terminal', 15, { width: 800, height: 748 }, { hasControls: true, staging: { room: { hasPanel: true } } }],
   ['a phone', 14, { width: 360, height: 600 }, { hasControls: true }],
-  ['an embed', 14, { width: 760, height: 440 }, { guided: { ...GUIDED, isInFrame: true } }],
-  ['a slide', 12, { width: 764, height: 344 }, { guided: { ...GUIDED, isPresented: true } }],
+  ['an embed', 14, { width: 760, height: 440 }, { staging: stagingAt(undefined) }],
+  ['a slide', 12, { width: 764, height: 344 }, { staging: onSlide() }],
 ];
 
 const watched = clusterOf({
@@ -45,7 +46,7 @@ async function scenesOf(address: string): Promise<(readonly [name: string, least
   return ROOMS.map(([name, least, size, focus]) => [
     name,
     // To fit on a slide, it keeps only its components' names at full size. The short lecture's test checks those.
-    address === 'architecture' && focus.guided?.isPresented ? 8 : least,
+    address === 'architecture' && isFar(focus) ? 8 : least,
     answered(view, watched, { ...focus, isLive: true }, size),
   ]);
 }

@@ -34,7 +34,7 @@ export class EvidenceCheck implements Observer {
     const lookFor = (field: string, parts: readonly string[], view = filled(viewAt(lesson, index), names)): void => {
       const { cluster, state } = this.#watched;
       const narrow = narrowingAt(lesson, index, entry);
-      const focus = { only: shownAt(lesson, index), points, isNarrowed: narrow !== undefined };
+      const focus = { only: shownAt(lesson, index), points, staging: { parts: { context: narrow === undefined } } };
       cluster.publish();
       const shown = { cluster, state: narrow?.(state) ?? state };
       const { boxes } = sceneAmong(this.#views, shown, { view, size: CHAPTER_SIZE, focus });

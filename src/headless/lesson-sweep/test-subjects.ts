@@ -2,7 +2,7 @@
 import type { Entry, StopData } from '../../lessons/format/calls.ts';
 import { type Lesson, objectsAt, type Stop, shownAt, viewAt } from '../../lessons/format/lesson.ts';
 import { hasPicture } from '../../lessons/format/stop-kinds.ts';
-import { guidanceOf, hidesEarlierCommands, narrowingAt } from '../../lessons/format/stop-picture.ts';
+import { hidesEarlierCommands, narrowingAt, stagingOf } from '../../lessons/format/stop-picture.ts';
 import { usedAt } from '../../lessons/format/used-objects.ts';
 import type { Flaw } from '../../lessons/prove/flaw.ts';
 import type { Observer, StopObserver } from '../../lessons/prove/proof.ts';
@@ -62,11 +62,12 @@ export class SubjectCheck implements Observer {
     const narrow = narrowingAt(lesson, index, entry);
     const usedIn = usedAt(lesson, index, entry);
     const focus = {
-      guided: guidanceOf(filled(stop, names)),
+      staging: stagingOf(filled(stop, names), {
+        parts: { context: narrow === undefined },
+        secrets: { before: hidesEarlierCommands(stop) ? entry.at : undefined },
+      }),
       only: shownAt(lesson, index),
       choices: stop.choices,
-      commandsFrom: hidesEarlierCommands(stop) ? entry.at : undefined,
-      isNarrowed: narrow !== undefined,
       isLive: true,
     };
     const moments: Moment[] = [];

@@ -2,7 +2,7 @@
 import { withOnly } from '../../model/objects/only-objects.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { isLessonMap } from '../../model/view-addresses.ts';
-import type { Guidance } from '../../scene/kit/focus.ts';
+import { illustration, type Staging } from '../../scene/kit/staging.ts';
 import { isWorkedOn } from './homework.ts';
 import { controlsOf, type Lesson, objectsAt, type Stop, viewAt } from './lesson.ts';
 import { isHandsOn } from './tasks.ts';
@@ -28,15 +28,21 @@ export function narrowingAt(
   return isNarrowed ? (state) => withOnly(state, objects) : undefined;
 }
 
-/** For the picture in Learn, while no question is open. */
-export const guidanceOf = (stop: Stop | undefined): Guidance => ({
-  touch: stop && isWorkedOn(stop) ? controlsOf(stop) : [],
-  hasNote: stop?.nudge === true,
-  isSilent: false,
-  isBesideTask: true,
-  wrongPage: stop?.wrongPage,
-  hasChart: stop?.outage !== undefined,
-});
+/** How Learn stages its views. Only the `allowed` controls work. */
+export const besideTask = (allowed: readonly string[] = [], ...more: readonly Staging[]): Staging =>
+  illustration(
+    allowed,
+    { parts: { system: true, aids: true, shop: true }, room: { isShared: true }, controls: { areTyped: true } },
+    ...more,
+  );
+
+/** For the picture of a stop in Learn, while no question is open. */
+export const stagingOf = (stop: Stop | undefined, ...more: readonly Staging[]): Staging =>
+  besideTask(
+    stop && isWorkedOn(stop) ? controlsOf(stop) : [],
+    { parts: { hints: stop?.nudge === true, chart: stop?.outage === undefined }, wrongPage: stop?.wrongPage },
+    ...more,
+  );
 
 /** Whether the picture leaves out the commands that ran before the reader arrived at the stop. */
 export const hidesEarlierCommands = (stop: Stop | undefined): boolean =>

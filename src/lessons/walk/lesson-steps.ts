@@ -74,7 +74,11 @@ async function* stopSteps(
   const only = shownAt(lesson, index);
   const note = `${STAGE.step(index + 1, lesson.stops.length)} · ${stop.name}`;
   const began = replay.state.now;
-  const focus = { only, choices: stop.choices, ...((stop.prepare ?? stop.choices?.cards) && { commandsFrom: began }) };
+  const focus = {
+    only,
+    choices: stop.choices,
+    ...((stop.prepare ?? stop.choices?.cards) && { staging: { secrets: { before: began } } }),
+  };
   const doneAt = (share: number): number => (index + share) / lesson.stops.length;
   const still = (phase: LessonStep['phase'], ...sentences: (string | undefined)[]): LessonStep => {
     const lines = sentences.flatMap((text) => (text === undefined ? [] : { text: text.replaceAll('`', '') }));

@@ -47,7 +47,7 @@ export function objectCard(context: FigureContext, object: KubernetesObject): Ca
   const summary = summaryOf(state, object);
   const gauge = gaugeOf(object, summary);
   const usual = gauge?.notes ?? (summary ? [summary.long, summary.short] : otherNotes(object));
-  const notes = usual[0] && focus.figure?.hides(usual[0]) ? [] : usual;
+  const notes = usual[0] && focus.staging?.hides?.(usual[0]) ? [] : usual;
   const details = [...relationsOf(object), ...usersOf(context, id), ...detailsOf(context, object)];
   const label = [`${kind} ${metadata.name}`, ...notes.slice(0, 1), ...details.map(([long]) => long)].join(', ');
   const face = { ...faceOf(kind, metadata.name), notes, details, gauge, label, isBad: summary?.isBad };

@@ -31,9 +31,8 @@ export interface Framing {
 
 export function pictureScene(picture: Picture, state: ClusterState, focus: Focus, framing: Framing): FigureScene {
   const { subject, isNarrow, counter, kept = (all) => all } = framing;
-  const guided = { touch: [], hasNote: false, isSilent: true, ...focus.guided };
   return withType(isNarrow ? TYPE.narrow : TYPE.wide, () => {
-    const sheet = drawn(picture, state, { ...focus, guided, isLive: true }, isNarrow, keyIn(state, subject));
+    const sheet = drawn(picture, state, { ...focus, isLive: true }, isNarrow, keyIn(state, subject));
     // These controls say nothing where they cannot be pressed.
     const isIdle = (id: string): boolean => /^(mode|ground|toleration)(\/|$)/.test(id) && !sheet.offers(id);
     const boxesDrawn = sheet.boxes.filter(({ id }) => !isIdle(id));

@@ -11,6 +11,7 @@ import type { Beat } from '../../model/protocol/story.ts';
 import type { MessageView } from '../../model/state/frame.ts';
 import type { Selection } from '../../model/state/selection.ts';
 import type { Rect } from './geometry.ts';
+import { isFar, type Staging } from './staging.ts';
 
 export interface Focus {
   /** The step of the story that is being told. */
@@ -19,45 +20,26 @@ export interface Focus {
   readonly story?: readonly Step[];
   /** The story has ended, and the map numbers its steps. */
   readonly chain?: Chain;
-  /** `Scene.order` and `Scene.arrivals` of the scene before. */
-  readonly order?: readonly string[];
-  readonly arrivals?: readonly string[];
-  /** `Scene.homes` of the scene before. In free play, a Service that no longer selects any pods stays in those rows. */
-  readonly homes?: Readonly<Record<string, readonly string[]>>;
-  /** `Scene.columns` of the scene before. */
-  readonly columns?: SeenColumns;
-  /** The map's columns follow only the window, the nodes and the workloads, and it has no street. */
-  readonly isFreePlay?: boolean;
-  /** A panel has taken this height from the foot of the room. The map's columns stand as they would without it. */
-  readonly covered?: number;
   /** The components that the lines of its sentence are about; the first has the number 1. */
   readonly numbered?: readonly string[];
   readonly selection?: Selection | null;
   /** A lesson shows only these parts, and points at these. The names are those of docs/teachers/lessons.md. */
   readonly only?: readonly string[];
   readonly points?: readonly string[];
-  /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
-  readonly commandsFrom?: number;
-  /** The controls that a lesson's stop names, also where it allows all others. */
-  readonly touch?: readonly string[];
   /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
   readonly choices?: Readonly<Record<string, string>>;
   /** Objects that are not applied. The Apps view draws them among the others. */
   readonly preview?: readonly KubernetesObject[];
-  /** Only the objects of a lesson's step are listed, so the view leaves out what surrounds them too. */
-  readonly isNarrowed?: boolean;
   /** The labels that the editor points at, as `app=web`. */
   readonly labels?: readonly string[];
   /** The node whose tile was last under the pointer or the arrow keys. */
   readonly lens?: string;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
-  readonly guided?: Guidance;
-  readonly figure?: FigureFocus;
+  readonly staging?: Staging;
+  readonly memory?: Memory;
   /** The scene is for the stage, which moves its beads. Elsewhere they are drawn where they are. */
   readonly isLive?: boolean;
-  /** An editor or a terminal is open below the stage. */
-  readonly hasDock?: boolean;
   /** Virtual time per real time, while the stage's clock runs at a steady speed. */
   readonly speed?: number;
   /** The keys from the users to the cause of the worst trouble. Without a step, the map shows them in full colour. */
@@ -68,6 +50,27 @@ export interface Focus {
   readonly answers?: Readonly<Record<string, unknown>>;
   /** Takes the place of `answers` where the engine is in the same thread. */
   readonly answerNow?: (query: Query) => unknown;
+}
+
+/** What the reader has seen before. A view is a pure function, so its caller keeps this for it. */
+export interface Memory {
+  /** `Scene.order` and `Scene.arrivals` of the scene before. */
+  readonly order?: readonly string[];
+  readonly arrivals?: readonly string[];
+  /** `Scene.homes` of the scene before. On a steady map, a Service that no longer selects any pods stays in those rows. */
+  readonly homes?: Readonly<Record<string, readonly string[]>>;
+  /** `Scene.columns` of the scene before. */
+  readonly columns?: SeenColumns;
+  /** What a picture has needed of its sheet so far. */
+  readonly crop?: Crop;
+  /** The colours that the apps have had so far, by `namespace/name`. */
+  readonly colours?: Readonly<Record<string, string>>;
+  /** The faults, losses and objects that were there when the reader took over. The view leaves them out. */
+  readonly baseline?: LeftBySlides;
+  /** The keys of the pods that had a node in the first scene. */
+  readonly settled?: ReadonlySet<string>;
+  /** The keys of all pods that have had a node, in the order in which they got it. */
+  readonly placed?: readonly string[];
 }
 
 /** The map's columns as the reader has seen them. */
@@ -100,51 +103,6 @@ export interface ChainLink {
   readonly actors: readonly string[];
   /** The key of the object that it has changed. */
   readonly changed?: string;
-}
-
-/** What a figure knows beyond the cluster's state. */
-export interface FigureFocus {
-  /** The keys of the pods that had a node in its first frame. */
-  readonly settled: ReadonlySet<string>;
-  /** The keys of all pods that have had a node, in the order in which they got it. */
-  readonly placed: readonly string[];
-  /** A later version of a workload, counted from 1, has a colour of its own. */
-  colourOf(workload: KubernetesObject, version?: number): string;
-  /** Whether the author hides the part with this title, whose room the picture can then use otherwise. */
-  hides(title: string): boolean;
-}
-
-/** What a lesson's step allows in the picture of an idea. Such a picture always fits its room, and offers no examples. */
-export interface Guidance {
-  /** The ids of the controls that work, which may end in `*`. */
-  readonly touch: readonly string[];
-  readonly hasNote: boolean;
-  /** A question is open, which the picture's sentence might answer. */
-  readonly isSilent: boolean;
-  /** A chart of the users' requests stands beside the picture. */
-  readonly hasChart?: boolean;
-  /** It shares the screen with a learner's task and tools. */
-  readonly isBesideTask?: boolean;
-  /** Customers are unhappy with a page that contains this text. */
-  readonly wrongPage?: string;
-  /** It is in a frame in somebody's page, where it should be seen whole. */
-  readonly isInFrame?: boolean;
-  /** Its reader begins with an empty cluster, and may create a new one. A lab that begins with bare machines does not set it. */
-  readonly isInLab?: boolean;
-  /** Its room is larger than a phone's, and about as tall as it is wide. */
-  readonly isSquare?: boolean;
-  /** What the picture has needed of its sheet so far. */
-  readonly crop?: Crop;
-  /** It is read from the back of a room: a view shows less, and its type never gets smaller than 12. */
-  readonly isPresented?: boolean;
-  /** It shares the wall with a terminal, so a picture gets a little smaller instead of being cut off. */
-  readonly mayShrink?: boolean;
-  /** The colours that the apps have had so far in a detour, by `namespace/name`. */
-  readonly colours?: Readonly<Record<string, string>>;
-  /** Present during a detour. */
-  readonly leftBySlides?: LeftBySlides;
-  /** A slide's stop is being played, which moves the cluster although its clock stands still. */
-  readonly isPlaying?: boolean;
 }
 
 /** A part of the wide or the narrow sheet. */
@@ -194,8 +152,9 @@ export class Roles {
   readonly #numbered: readonly string[];
   readonly #hasNumbers: boolean;
 
-  constructor({ step, points = [], numbered = [], guided }: Focus) {
-    this.#hasNumbers = !guided?.isPresented;
+  constructor(focus: Focus) {
+    const { step, points = [], numbered = [] } = focus;
+    this.#hasNumbers = !isFar(focus);
     this.#numbered = numbered;
     for (const name of points) this.#acting.add(name === 'cloud' ? 'cloud-controller-manager' : name);
     if (step === undefined) return;
@@ -274,8 +233,3 @@ function kindWritten({ fact }: MessageView): string[] {
   if (fact?.say === 'binding-wanted') return ['Pod'];
   return fact?.say === 'object-wanted' ? [fact.kind] : [];
 }
-
-/** Whether the page lists its findings, each with its repair. In a lesson, an embed or a figure the picture has to offer that. */
-export const listsFindings = ({ guided, figure, touch }: Focus): boolean =>
-  (figure ?? touch) === undefined &&
-  (guided === undefined || (guided.isPresented === true && guided.touch.includes('*')));

@@ -2,16 +2,18 @@
 import type { Focus } from './focus.ts';
 import type { Size } from './geometry.ts';
 import type { View } from './scene.ts';
+import { isFar, roomAround } from './staging.ts';
 
 /** A phone is narrower than this, and a small iframe is lower. */
 const SMALL_ROOM: Size = { width: 600, height: 480 };
-/** Present mode enlarges the whole scene, so that 12 px become 20. */
-const PRESENTED = 12;
+/** A scene that is read from afar is enlarged as a whole, so that 12 px become 20. */
+const FAR = 12;
 
 /** In pixels. */
-export function leastTypeFor({ guided }: Focus, room: Size): number {
-  if (guided?.isPresented) return PRESENTED;
-  const isSmall = guided?.isInFrame || room.width < SMALL_ROOM.width || room.height < SMALL_ROOM.height;
+export function leastTypeFor(focus: Focus, room: Size): number {
+  if (isFar(focus)) return FAR;
+  const isSmall =
+    roomAround(focus).distance === 'near' || room.width < SMALL_ROOM.width || room.height < SMALL_ROOM.height;
   return isSmall ? 14 : 15;
 }
 

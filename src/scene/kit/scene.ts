@@ -8,7 +8,7 @@ import type { ClusterState } from '../../model/state/cluster-state.ts';
 import type { ClusterOptions } from '../../model/state/options.ts';
 import type { Link, Selection } from '../../model/state/selection.ts';
 import type { IconName } from './drawing/icons.ts';
-import type { Crop, Focus } from './focus.ts';
+import type { Crop, Focus, Memory } from './focus.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 
 /** A view is a pure function. `size` is the room that it has; a scene that needs more is larger, and the stage pans. */
@@ -30,16 +30,16 @@ export interface Scene extends Size {
   readonly live?: Live;
   /** The map's requests, for the stage to move. */
   readonly beads?: readonly PipeBead[];
-  /** The ids of the map's rows. They come back in `Focus.order`, so that no two rows ever change places. */
+  /** The ids of the map's rows. They come back in `Memory.order`, so that no two rows ever change places. */
   readonly order?: readonly string[];
   /** With the rows that may still move, because their file is being applied. */
   readonly rows?: readonly string[];
   /** The same for all rows in the order in which they were first seen, which the API's whole seconds do not tell. */
   readonly arrivals?: readonly string[];
   /** The ids of the rows that each Service runs through, by its uid. */
-  readonly homes?: Focus['homes'];
-  /** In free play, for `Focus.columns` of the next scene. */
-  readonly columns?: Focus['columns'];
+  readonly homes?: Memory['homes'];
+  /** On a steady map, for `Memory.columns` of the next scene. */
+  readonly columns?: Memory['columns'];
   readonly table?: SceneTable;
 }
 
@@ -56,9 +56,9 @@ export interface Live {
   readonly speed: Speed;
   readonly beads: readonly PipeBead[];
   readonly examples: readonly Example[];
-  /** Beside a lesson, the part of its sheet that is shown. It comes back in `Guidance.crop`. */
+  /** Where it must fit, the part of its sheet that is shown. It comes back in `Memory.crop`. */
   readonly crop?: Crop;
-  /** Beside a task, the notice for the page to show while the picture is in slow motion. */
+  /** In a shared room, the notice for the page to show while the picture is in slow motion. */
   readonly slowMotion?: string;
   /** The object that it shows, whose key comes back as the choice `lastShown`, and a title in place of the idea's. */
   readonly shown?: { readonly key: string; readonly title: string } | undefined;

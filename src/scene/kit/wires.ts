@@ -9,9 +9,10 @@ import { BAD, BRAND, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';
 import type { IconName } from './drawing/icons.ts';
 import { centred, icon, SMALL, title } from './drawing/row.ts';
-import { boxesFor, type Focus, listsFindings, type Step, takesPart } from './focus.ts';
+import { boxesFor, type Focus, type Step, takesPart } from './focus.ts';
 import { type Point, point, rect, right } from './geometry.ts';
 import type { Box, Scene, Wire } from './scene.ts';
+import { listsFindings } from './staging.ts';
 import { TEXT } from './text.ts';
 
 /** A wire, and whether a message goes against its direction. */

@@ -100,7 +100,7 @@ function figureContents(sheet: Sheet, options: FigureOptions): Contents {
     'kubectl',
     ...options.without,
     ...AGENTS.filter((agent) => !options.agents.includes(agent)),
-    ...(hasUsers && !focus.figure?.hides('users') ? [] : (['users'] as const)),
+    ...(hasUsers && !focus.staging?.hides?.('users') ? [] : (['users'] as const)),
     ...(parts.has('rules') ? [] : (['rule-dots'] as const)),
   ];
   for (const part of leftOut) parts.delete(part);
@@ -169,7 +169,7 @@ function calmRow(sheet: Sheet, row: ShownRow, needs: FigureNeeds | undefined): S
 function withVersion({ focus }: Sheet, row: ShownRow, shown: ShownPod, tags: readonly string[] = []): ShownPod {
   const index = tags.findLastIndex((tag) => shown.pod.spec.containers.some(({ image }) => image?.endsWith(`:${tag}`)));
   if (index < 0 || (shown.tag !== undefined && shown.tag !== tags[index])) return shown;
-  const colour = index === 0 ? row.colour : (focus.figure?.colourOf(row.object, index) ?? row.colour);
+  const colour = index === 0 ? row.colour : (focus.staging?.colourOf?.(row.object, index) ?? row.colour);
   return { ...shown, tag: tags[index], tile: { ...shown.tile, colour } };
 }
 

@@ -3,11 +3,12 @@ import { createCluster, perform } from '../../engine/index.ts';
 import { sceneOf, type WatchedCluster, watchCluster } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { flawsOf, textOf } from '../../testing/scenes/flaws.ts';
+import { labStaging } from '../../ui/lessons/guide/in-frame.ts';
 import { BAD } from '../kit/colours.ts';
 import { creationStageOf } from '../kit/creation.ts';
 import type { Scene } from '../kit/scene.ts';
 
-const focus = { guided: { touch: [], hasNote: false, isSilent: false, isInFrame: true, isInLab: true } };
+const focus = { staging: labStaging(false) };
 const mapOf = (watched: WatchedCluster, width = 720): Promise<Scene> =>
   sceneOf(watched, { view: 'map', focus, size: { width, height: 430 } });
 const idsIn = ({ boxes }: Scene): string[] => boxes.map(({ id }) => id);

@@ -9,6 +9,7 @@ import type { Scene, View } from '../kit/scene.ts';
 import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL } from '../kit/sheet/type.ts';
+import { includes, roomAround } from '../kit/staging.ts';
 import { type Contents, contentsOf, type Wanted } from './contents/index.ts';
 import { drawMap, FILLING } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
@@ -23,22 +24,23 @@ export const mapAt =
     mapScene(state, focus, room, wantedAt(view, state, focus), typeSizesFor(focus, room));
 
 export function wantedAt(view: string, state: ClusterState, focus: Focus): Wanted {
-  const { choices, only, story, guided, hasDock, isFreePlay } = focus;
-  const layers = shownLayers({ chosen: choices?.layers, only, view, isFreePlay, story });
+  const { choices, only, story, staging } = focus;
+  const { isSteady, hasPanel } = roomAround(focus);
+  const layers = shownLayers({ chosen: choices?.layers, only, view, isSteady, story });
   const parts = partsOfLayers(layers, only);
-  if (layers.length === 1 && !guided?.isInFrame && !isFreePlay) parts.add('street');
-  if (!guided || (guided.isBesideTask && !only)) parts.add('system');
-  if (guided?.isInFrame) parts.add('steppers');
-  if (guided?.isInLab) for (const part of partsForLab(state)) parts.add(part);
-  // In free play, opening a panel changes nothing on the map.
-  if ((hasDock && !isFreePlay) || guided?.isBesideTask) parts.add('full-names');
+  if (layers.length === 1 && includes(focus, 'street')) parts.add('street');
+  if (includes(focus, 'extras') || (includes(focus, 'system') && !only)) parts.add('system');
+  if (includes(focus, 'steppers')) parts.add('steppers');
+  if (includes(focus, 'creation')) for (const part of partsOfCreation(state)) parts.add(part);
+  // Opening a panel changes nothing on a steady map.
+  if ((hasPanel && !isSteady) || staging?.controls?.areTyped) parts.add('full-names');
   // The users' corner offers to send them. Where nobody could, it would only say that there are none.
-  if (state.users.length === 0 && !(focus.hasControls && !guided?.isInFrame)) parts.delete('users');
+  if (state.users.length === 0 && !(focus.hasControls && includes(focus, 'absentUsers'))) parts.delete('users');
   return { parts };
 }
 
 /** Until the reader has a workload, the map would have only empty nodes. */
-function partsForLab(state: ClusterState): Part[] {
+function partsOfCreation(state: ClusterState): Part[] {
   const starting: Part[] = creationStageOf(state) ? ['starting'] : [];
   const isEmpty = state.machineNames().length > 0 && !hasOwnWorkload(state);
   return isEmpty ? [...starting, 'apiserver', 'etcd', 'controller-manager', 'scheduler'] : starting;
@@ -78,7 +80,7 @@ export function sceneOfContents(
   addMore?.(map);
   if (!sheet.focus.isLive) drawBeads(sheet);
   // Centred in a room that is a pixel too high, it would move with the room's height.
-  const least = sheet.focus.isFreePlay ? { ...room, height: 0 } : room;
+  const least = roomAround(sheet.focus).isSteady ? { ...room, height: 0 } : room;
   const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, least, 0, scale);
   const { order, arrivals, homes, rowIds: rows, seen: columns } = contents;
   const table = tableOf(sheet, contents, map.layout);

@@ -16,6 +16,7 @@ import { BAD, BRAND, CANVAS, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { centre, distanceTo, right } from '../kit/geometry.ts';
 import { DEAD_BAR } from '../kit/sheet/colours.ts';
+import { illustration } from '../kit/staging.ts';
 import { registeredNodes } from './contents/registered.ts';
 import { upgradeTargetOf, versionNotes } from './contents/versions.ts';
 import { FAILING_PIPE } from './drawing/shapes.ts';
@@ -219,14 +220,16 @@ describe('traffic', () => {
     const reversed = objectsAlone(callingApps([[1], []]));
     const first = (focus: Focus) => mapAt('map')(reversed, focus, SIZE).table?.rows[1]?.id;
     expect(first({})).toBe('Deployment/team-0/app-0');
-    expect(first({ order: ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'] })).toBe('Deployment/team-0/app-1');
+    expect(first({ memory: { order: ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'] } })).toBe(
+      'Deployment/team-0/app-1',
+    );
   });
 
   it('workloads that are added within one second stand in the order of their arrival', () => {
     const both = objectsAlone(callingApps([[], []]));
     const ids = ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'];
-    expect(mapAt('map')(both, { arrivals: ids.slice(0, 1) }, SIZE).arrivals?.slice(0, 2)).toEqual(ids);
-    expect(mapAt('map')(both, { arrivals: ids }, SIZE).table?.rows[1]?.id).toBe(ids[0]);
+    expect(mapAt('map')(both, { memory: { arrivals: ids.slice(0, 1) } }, SIZE).arrivals?.slice(0, 2)).toEqual(ids);
+    expect(mapAt('map')(both, { memory: { arrivals: ids } }, SIZE).table?.rows[1]?.id).toBe(ids[0]);
   });
 
   it('marks the cause that is scaled to zero, and not a missing Service that the requests do without', () => {
@@ -328,8 +331,8 @@ describe('workloads', () => {
     meddle('kind-worker');
     const leftBySlides = { faults: state.faults.map(({ id }) => id), etcdRevision: state.etcdRevision };
     meddle('kind-worker2');
-    const guided = { touch: ['*'], hasNote: false, isSilent: false, leftBySlides };
-    const { boxes } = answered(mapAt('map'), watched, { guided }, SIZE);
+    const focus = { staging: illustration(['*']), memory: { baseline: leftBySlides } };
+    const { boxes } = answered(mapAt('map'), watched, focus, SIZE);
     const faults = boxes.flatMap(({ id, tooltip }) => (id.startsWith('fault/') && tooltip?.split('\n')) || []);
     expect(faults.map((words) => words.startsWith('From the slides'))).toEqual([true, false]);
     expect(boxes.flatMap(({ id, label }) => (id.startsWith('ConfigMap/') ? label : []))).toEqual([

@@ -8,6 +8,7 @@ import { falseClaims } from '../../testing/map/claims.ts';
 import { type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
 import { appManifest } from '../../testing/scenes/random-apps.ts';
+import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { mapAt } from './index.ts';
@@ -21,7 +22,7 @@ function running(): Watched {
 
 function look(watched: Watched, selected?: string): Scene {
   const selection: Focus['selection'] = selected === undefined ? undefined : { type: 'object', key: selected };
-  const focus = { hasControls: true, isFreePlay: true, selection };
+  const focus = { hasControls: true, staging: FREE_PLAY, selection };
   const scene = answered(mapAt('machines'), watched, focus, { width: 1440, height: 750 });
   expect(falseClaims(scene, watched)).toEqual([]);
   return scene;

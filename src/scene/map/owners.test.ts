@@ -12,6 +12,7 @@ import { appManifest, THREE_TIERS } from '../../testing/scenes/random-apps.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
+import { illustration } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
 
 /** What windows of 1440 × 900 and 1280 × 720 leave for the map. */
@@ -92,7 +93,7 @@ it('a restart stays on its pod and in the table, but not on a slide without the 
     return wordsOf(scene, new RegExp(`^${pod}$`));
   };
   expect(count({})).toEqual(['1']);
-  expect(count({ guided: { touch: [], hasNote: false, isSilent: false } })).toEqual(['']);
+  expect(count({ staging: illustration([]) })).toEqual(['']);
   expect(look(watched, SMALL).table?.rows.flatMap(({ cells }) => cells)).toContain('ledger-0: Ready, 1 restart');
 });
 

@@ -4,6 +4,7 @@ import type { Focus } from '../kit/focus.ts';
 import { clamp, type Size } from '../kit/geometry.ts';
 import { leastTypeFor } from '../kit/least-type.ts';
 import { SMALL } from '../kit/sheet/type.ts';
+import { roomAround } from '../kit/staging.ts';
 import type { Parts } from './parts.ts';
 
 /** Of the smallest type, in pixels. */
@@ -17,7 +18,10 @@ export const NARROW_SHEET = 720;
 const MOST = 21;
 
 /** The room as it is without a panel below it. */
-export const uncovered = ({ covered = 0 }: Focus, room: Size): Size => ({ ...room, height: room.height + covered });
+export const uncovered = (focus: Focus, room: Size): Size => ({
+  ...room,
+  height: room.height + (roomAround(focus).covered ?? 0),
+});
 
 export const typeSizesFor = (focus: Focus, room: Size): TypeSizes => ({
   least: leastTypeFor(focus, uncovered(focus, room)),

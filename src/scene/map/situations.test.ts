@@ -71,7 +71,7 @@ it.each(
       expect(shown.sort(), `a lesson's map with ${parts}`).toEqual(placed.filter((key) => !isSystemKey(key)).sort());
     }
     for (const [layers, size] of STEADY) {
-      const scene = answered(mapAt('map'), watched, { choices: { layers }, order: before?.order }, size);
+      const scene = answered(mapAt('map'), watched, { choices: { layers }, memory: { order: before?.order } }, size);
       const isShort = scene.boxes.some((box) =>
         [...textOf([box]).matchAll(/(\d+)\sof\s(\d+)\sready/g)].some(
           ([, ready, wanted]) => /^(Deployment|StatefulSet|DaemonSet)\//.test(box.id) && Number(ready) < Number(wanted),
@@ -89,7 +89,7 @@ it.each(
       const scene = answered(
         view,
         watched,
-        { ...focus, isLive: true, choices: { layers: layers.join() }, order: before?.order },
+        { ...focus, isLive: true, choices: { layers: layers.join() }, memory: { order: before?.order } },
         size,
       );
       const where = `${language} ${size.width}x${size.height} ${layers}`;

@@ -15,10 +15,12 @@ import { anyFocus, type Watched, watch } from '../../testing/scenes/clusters.ts'
 import { textOf } from '../../testing/scenes/flaws.ts';
 import { appManifest, THREE_TIERS, type Tier } from '../../testing/scenes/random-apps.ts';
 import { anyIncident, anySituation, bringAbout } from '../../testing/scenes/situations.ts';
+import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, overlaps, type Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
+import { combined, roomAround } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
 import { panelPlaceIn } from './panel-place.ts';
 
@@ -30,8 +32,13 @@ const STAGES: readonly [Size, Size, Size] = [
 ];
 
 function look(watched: Watched, stage: Size, focus: Focus = {}): Scene {
-  const room = { ...stage, height: stage.height - (focus.covered ?? 0) };
-  return answered(mapAt('map'), watched, { ...focus, isFreePlay: true, isLive: true, hasControls: true }, room);
+  const room = { ...stage, height: stage.height - (roomAround(focus).covered ?? 0) };
+  return answered(
+    mapAt('map'),
+    watched,
+    { ...focus, staging: combined(FREE_PLAY, focus.staging), isLive: true, hasControls: true },
+    room,
+  );
 }
 
 function running(tiers: readonly Tier[], workers = 3): Watched {
@@ -94,8 +101,12 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
           const isDrawn = before?.scene.boxes.some(
             ({ id }) => id === key.replace('Node//', 'node/') || id === `ground/${key}`,
           );
-          const focus = { step, order, homes, columns, selection: isDrawn && !isSystemKey(key) ? selection : null };
-          const scene = look(watched, stage, { ...focus, covered });
+          const focus = {
+            step,
+            memory: { order, homes, columns },
+            selection: isDrawn && !isSystemKey(key) ? selection : null,
+          };
+          const scene = look(watched, stage, { ...focus, staging: { room: { covered } } });
           const structure = `${state.machineNames()} ${scene.columns?.workloads}`;
           const where = `${JSON.stringify(options)}, ${stage.width} px, ${covered} px covered, after ${after}`;
           if (before?.structure === structure) {
@@ -144,7 +155,7 @@ it('leaves a Service in its row while its selector matches nothing, and cuts off
   watched.cluster.advance(10_000);
   for (const [i, stage] of STAGES.entries()) {
     const first = before[i] as Scene;
-    const scene = look(watched, stage, { order: first.order, homes: first.homes, columns: first.columns });
+    const scene = look(watched, stage, { memory: { order: first.order, homes: first.homes, columns: first.columns } });
     expect(places(scene)).toEqual(places(first));
     expect([hasDrops(first), hasDrops(scene)]).toEqual([true, false]);
     expect(scene.homes).toEqual(first.homes);
@@ -159,7 +170,7 @@ it('puts a new workload last, unless it calls one that is there', () => {
     watched.cluster.apply(appManifest([tier]));
     if (calls) watched.cluster.run(`kubectl set env deployment/${tier.name} API_URL=http://${calls}`);
     watched.cluster.advance(10_000);
-    scene = look(watched, STAGES[0], { order: scene.order, arrivals: scene.arrivals });
+    scene = look(watched, STAGES[0], { memory: { order: scene.order, arrivals: scene.arrivals } });
     return (scene.rows ?? []).flatMap((id) => /^Deployment\/default\/(.+)/.exec(id)?.[1] ?? []);
   };
   after({ name: 'dispatch', service: 'NodePort' });
@@ -229,7 +240,7 @@ it.each([
       watched.cluster.advance(60_000);
       for (const stage of STAGES.slice(0, 2)) {
         const scene = look(watched, stage);
-        expect(look(watched, stage, { hasDock: true }).boxes).toEqual(scene.boxes);
+        expect(look(watched, stage, { staging: { room: { hasPanel: true } } }).boxes).toEqual(scene.boxes);
         const place = panelPlaceIn(scene)!;
         expect(place.width).toBeGreaterThanOrEqual(420);
         expect(place.height).toBeGreaterThanOrEqual(240);
@@ -252,7 +263,7 @@ it('on a phone, both Deployments of three tiers have their ReplicaSet beside the
 it('gives a panel below the map the spare room first, and leaves the pods their names', () => {
   const places = ({ boxes }: Scene) => boxes.filter(({ id }) => /^(Pod\/|users$|rules\/)/.test(id));
   const shop = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);
-  const beside = look(shop, STAGES[0], { covered: 160 });
+  const beside = look(shop, STAGES[0], { staging: { room: { covered: 160 } } });
   expect(places(beside)).toEqual(places(look(shop, STAGES[0])));
   expect(beside.height).toBeLessThanOrEqual(STAGES[0].height - 160);
   const crowded = running(THREE_TIERS);
@@ -261,7 +272,7 @@ it('gives a panel below the map the spare room first, and leaves the pods their 
   for (const watched of [shop, running(THREE_TIERS), crowded])
     for (const stage of STAGES.slice(0, 2))
       for (const covered of [180, 232, 400])
-        expect(namedPodsIn(look(watched, stage, { covered }))).toEqual(
+        expect(namedPodsIn(look(watched, stage, { staging: { room: { covered } } }))).toEqual(
           expect.arrayContaining(namedPodsIn(look(watched, stage))),
         );
 });
@@ -272,13 +283,13 @@ it('keeps the open nodes of a larger cluster until the reader opens another', ()
   const folded = watched.state.machineNames().findLast((node) => !first.columns?.open.includes(node));
   watched.cluster.inject({ kind: 'node-power-off', target: folded });
   watched.cluster.advance(60_000);
-  expect(columnsIn(look(watched, STAGES[0], { columns: first.columns }))).toEqual(columnsIn(first));
+  expect(columnsIn(look(watched, STAGES[0], { memory: { columns: first.columns } }))).toEqual(columnsIn(first));
   const opened = look(watched, STAGES[0], {
-    columns: first.columns,
+    memory: { columns: first.columns },
     selection: { type: 'object', key: `Node//${folded}` },
   });
   expect(columnsIn(opened).join()).toContain(`tray/node/${folded} `);
-  expect(columnsIn(look(watched, STAGES[0], { columns: opened.columns }))).toEqual(columnsIn(opened));
+  expect(columnsIn(look(watched, STAGES[0], { memory: { columns: opened.columns } }))).toEqual(columnsIn(opened));
 });
 
 it.each([4, 5, 6, 9])('with %i workloads, every failing pod keeps its words', (count) => {
@@ -291,7 +302,7 @@ it.each([4, 5, 6, 9])('with %i workloads, every failing pod keeps its words', (c
   expect(failing.length).toBeGreaterThan(3);
   for (const stage of STAGES.slice(0, 2))
     for (const covered of [0, 200]) {
-      const scene = look(watched, stage, { covered });
+      const scene = look(watched, stage, { staging: { room: { covered } } });
       for (const pod of failing as Pod[]) {
         const { name, labels } = pod.metadata;
         const ids = [`word/Pod/default/${name}`, `word/Deployment/default/${labels?.app}/node/${pod.spec.nodeName}`];
@@ -314,7 +325,7 @@ it('with an ingress controller on the control plane, a failing pod keeps its wor
     cluster.list('Pod', 'default').some((pod) => podState(pod as Pod).text === 'ImagePullBackOff');
   for (let i = 0; i < 60 && !isBackingOff(); i++) cluster.advance(1_000);
   for (const covered of [0, 70]) {
-    const scene = look(watched, STAGES[0], { covered });
+    const scene = look(watched, STAGES[0], { staging: { room: { covered } } });
     const box = (id: string) => scene.boxes.find((one) => one.id === id)!;
     expect(columnsIn(scene)).toHaveLength(4);
     expect(textOf(scene.boxes.filter(({ id }) => id.startsWith('word/')))).toMatch(/ImagePull ?BackOff/);

@@ -3,11 +3,12 @@ import { createCluster, perform } from '../../engine/index.ts';
 import { sceneOf, watchCluster } from '../../headless/scene.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Box } from '../kit/scene.ts';
+import { illustration } from '../kit/staging.ts';
 
 const watched = watchCluster(createCluster({ workers: 2, seed: 1 }));
 
 async function boxesFor(touch: readonly string[], prefix = 'switch/'): Promise<Box[]> {
-  const focus = { guided: { touch, hasNote: false, isSilent: false } };
+  const focus = { staging: illustration(touch) };
   const { boxes } = await sceneOf(watched, { view: 'machines', focus });
   return boxes.filter(({ id }) => id.startsWith(prefix));
 }

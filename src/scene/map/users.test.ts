@@ -8,6 +8,7 @@ import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { isFailingNow, unservedBy, unservedOf } from '../../model/traffic/tallies.ts';
 import { type UsersView, WITH_CALLS } from '../../model/views/users.ts';
 import '../../words/index.ts';
+import { besideTask } from '../../lessons/format/stop-picture.ts';
 import { type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { flawsOf, textOf } from '../../testing/scenes/flaws.ts';
 import { percentOnMap } from '../../testing/scenes/health-claims.ts';
@@ -16,6 +17,7 @@ import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Scene } from '../kit/scene.ts';
 import { pictureView } from '../kit/sheet/frame.ts';
+import { illustration } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
 import { picture } from './lesson/picture.ts';
 
@@ -24,7 +26,7 @@ const SIZE = { width: 1176, height: 692 };
 const TALL = { width: 1200, height: 1300 };
 const LESSON = pictureView(picture, '');
 const BESIDE_TASK: Focus = {
-  guided: { touch: [], hasNote: false, isSilent: false, isBesideTask: true },
+  staging: besideTask(),
   only: ['workers', 'users'],
 };
 
@@ -221,5 +223,5 @@ it('a detour counts only its own failures', () => {
   const leftBySlides = { faults: [], etcdRevision: state.etcdRevision, unserved: unservedBy(state.users) };
   const said = (focus: Focus): string => wordsIn(answered(mapAt('machines'), watched, focus, SIZE), 'users');
   expect(said({})).toMatch(/failed earlier/);
-  expect(said({ guided: { touch: ['*'], hasNote: false, isSilent: false, leftBySlides } })).toBe('100 % served');
+  expect(said({ staging: illustration(['*']), memory: { baseline: leftBySlides } })).toBe('100 % served');
 });

@@ -11,6 +11,7 @@ import type { Box, Scene, View } from '../../scene/kit/scene.ts';
 import { scale } from '../../scene/kit/sheet/acts.ts';
 import { pictureView } from '../../scene/kit/sheet/frame.ts';
 import type { Picture } from '../../scene/kit/sheet/sheet.ts';
+import { combined } from '../../scene/kit/staging.ts';
 import { loadPicture } from '../../scene/pictures.ts';
 import { type Watched, watch } from '../scenes/clusters.ts';
 import { textOf } from '../scenes/flaws.ts';
@@ -156,7 +157,8 @@ export class Reader {
 
   scene(size: Size = DESK, focus: Focus = {}, view: View = pictureView(this.picture, this.subject)): Scene {
     this.cluster.publish();
-    return answered(view, this.watched, { ...this.focus, ...focus }, size);
+    const staging = combined(this.focus.staging, focus.staging);
+    return answered(view, this.watched, { ...this.focus, ...focus, staging }, size);
   }
 
   /** All that can be read: the picture's text, and then its sentence. */

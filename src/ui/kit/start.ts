@@ -120,7 +120,7 @@ export const GRAMMAR: Grammar<Asked> = {
   speed: SPEED,
   lang: LANGUAGE,
   view: VIEW,
-  layers: { ...LAYERS, inForce: (asked) => shownLayers({ view: asked.view, isFreePlay: true }).join() },
+  layers: { ...LAYERS, inForce: (asked) => shownLayers({ view: asked.view, isSteady: true }).join() },
   // Whoever opens the lesson says what is wrong with it.
   lesson: { allowed: '', read: () => ({}), inForce: () => '' },
   engine: {

@@ -19,8 +19,8 @@ export function createCluster(session: Session, options: ClusterOptions, start: 
 
 /** In a lesson, the options of its cluster decide. In free play and in a detour, requests follow the calls. */
 export function followsCalls({ view }: Session): boolean {
-  const { guided } = view.getState();
-  return guided === undefined || guided.leftBySlides !== undefined;
+  const { ledBy } = view.getState();
+  return ledBy === undefined || ledBy === 'detour';
 }
 
 const withCalls = (session: Session, act: Act): Act =>

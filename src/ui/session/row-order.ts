@@ -1,10 +1,10 @@
 /** The map's rows keep the order in which the reader has seen them, and its columns keep their nodes. */
-import type { Focus } from '../../scene/kit/focus.ts';
+import type { Memory } from '../../scene/kit/focus.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';
 
-type RowOrder = Pick<Focus, 'order' | 'arrivals' | 'homes' | 'columns'>;
+type RowOrder = Pick<Memory, 'order' | 'arrivals' | 'homes' | 'columns'>;
 
 interface Seen extends RowOrder {
   /** All rows from the top, also those that may still move. */

@@ -7,8 +7,15 @@ import type { Session } from './session.ts';
 
 /** The open view as it is drawn now in a room of that size. */
 export async function sceneNow({ mirror, source, story, view, direction }: Session, size: Size): Promise<Scene> {
-  const { address, choices, guided } = view.getState();
-  const focus = { hasControls: false, step: story.getState().beat, only: direction.getState().only, choices, guided };
+  const { address, choices, staging, memory } = view.getState();
+  const focus = {
+    hasControls: false,
+    step: story.getState().beat,
+    only: direction.getState().only,
+    choices,
+    staging,
+    memory,
+  };
   const drawn = viewFor(address, mirror);
   return askedScene((query) => source.query(query), await loadView(drawn), mirror, focus, size);
 }

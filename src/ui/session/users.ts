@@ -34,7 +34,7 @@ export function letUsersIn(
     users: { to: service, via, ...calls, ...rest, ...(from !== 'outside' && { from }) },
   });
   // A lesson keeps the clock still between its steps. Elsewhere only the reader pauses it.
-  if (session.view.getState().guided) playUnlessPaused(session);
+  if (session.view.getState().ledBy) playUnlessPaused(session);
 }
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });

@@ -4,8 +4,9 @@ import type { Act } from '../../model/protocol/act.ts';
 import type { Beat } from '../../model/protocol/story.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import type { Link, Selection } from '../../model/state/selection.ts';
-import type { Guidance } from '../../scene/kit/focus.ts';
+import type { Memory } from '../../scene/kit/focus.ts';
 import type { View as SceneView } from '../../scene/kit/scene.ts';
+import type { Staging } from '../../scene/kit/staging.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
 
@@ -95,7 +96,11 @@ export interface View {
   readonly traced: ObjectRef | number | null;
   /** Leaves out the objects that a lesson's step is not about. */
   readonly narrow?: (state: ClusterState) => ClusterState;
-  readonly guided?: Guidance;
+  /** What leads the reader, if anything does. `frame` is an embed, a lab or the tour, around which the page scrolls. */
+  readonly ledBy?: 'task' | 'slide' | 'detour' | 'frame';
+  /** How the page stages its views. The stage adds what it knows itself. */
+  readonly staging?: Staging;
+  readonly memory?: Memory;
   /** The keyboard is to go to the editor as soon as it is there. */
   readonly toWrite: boolean;
   /** The editor's text was applied without a remark, and has not changed since. */

@@ -113,7 +113,7 @@ function Canvas({ size, panels, isEmbedded, scrollsWithPage, perform, renderOver
   }, [session, isOneByOne]);
   const hasTiles = scene.boxes.some(({ tiles }) => tiles);
   // A finger on a picture that is whole scrolls the page around its frame.
-  const isInFrame = useView((state) => state.guided?.isInFrame === true) || scrollsWithPage === true;
+  const isInFrame = useView((state) => state.ledBy === 'frame') || scrollsWithPage === true;
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const isWhole = isInFrame && !isMoved && width * scale <= size.width + 2 && height * scale <= size.height + 2;
   const { left = 0, right = 0 } = panels ?? {};

@@ -13,7 +13,7 @@ export function layerItems(session: Session): MenuItem[] {
   const { only } = session.direction.getState();
   const story = keepsLayers ? undefined : session.story.getState().staged;
   const view = viewFor(address, session.mirror);
-  const shown = shownLayers({ chosen: choices.layers, only, view, isFreePlay, story });
+  const shown = shownLayers({ chosen: choices.layers, only, view, isSteady: isFreePlay, story });
   const toggle = (layer: MapLayer): void =>
     setChoice(session, 'layers', MAP_LAYERS.filter((one) => shown.includes(one) !== (one === layer)).join());
   return MAP_LAYERS.map((id) => ({

@@ -3,8 +3,10 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Focus } from '../../scene/kit/focus.ts';
+import { combined } from '../../scene/kit/staging.ts';
 import { useSession } from '../session/context.ts';
 import { chainToCause, diagnosisStore, repairsIn } from '../session/diagnosis/store.ts';
+import { FREE_PLAY } from '../session/free-play.ts';
 import { chainStore } from '../session/narration/chain.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
@@ -23,12 +25,13 @@ export function useReaderFocus(hasControls: boolean): Focus {
   const selection = useView((state) => state.selection);
   const choices = useView((state) => state.choices);
   const preview = useView((state) => state.preview);
-  const guided = useView((state) => state.guided);
+  const ofPage = useView((state) => state.staging);
+  const memory = useView((state) => state.memory);
   const isFreePlay = useView((state) => state.isFreePlay);
   const { only, points, touch, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
   // Only the picture of a pod offers a repair, so no other view is drawn again for one.
-  const offersRepair = useView((state) => showsPod(state.address) && state.guided === undefined);
+  const offersRepair = useView((state) => showsPod(state.address) && state.ledBy === undefined);
   const repairs = useStore(
     diagnosisStore(session),
     useShallow((diagnosis) => (offersRepair ? repairsIn(diagnosis) : undefined)),
@@ -40,15 +43,30 @@ export function useReaderFocus(hasControls: boolean): Focus {
       preview,
       only,
       points,
+      labels,
+      hasControls,
+      staging: combined(ofPage, isFreePlay ? FREE_PLAY : undefined, {
+        controls: { featured: touch },
+        secrets: { before: commandsFrom },
+      }),
+      memory,
+      repairs,
+    }),
+    [
+      selection,
+      choices,
+      preview,
+      only,
+      points,
       touch,
       commandsFrom,
       labels,
       hasControls,
-      guided,
+      ofPage,
+      memory,
       isFreePlay,
       repairs,
-    }),
-    [selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided, isFreePlay, repairs],
+    ],
   );
 }
 

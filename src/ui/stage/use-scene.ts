@@ -10,6 +10,7 @@ import type { Position } from '../../replay/mirror/mirror.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
 import type { Scene, View } from '../../scene/kit/scene.ts';
+import { combined } from '../../scene/kit/staging.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
@@ -41,10 +42,10 @@ export function useScene({ room: size, covered }: Room, hasControls: boolean): D
   const [awaitedAnswers, setAwaitedAnswers] = useState<Answers>();
   const lens = useLens();
   const speed = usePlayback((now) => (now.playing && now.speed !== 'story' ? now.speed : undefined));
-  const hasDock = usePreferences((state) => state.dockOpen);
-  const focus = { ...storyFocus, lens, speed, hasDock, covered, isLive: true };
+  const hasPanel = usePreferences((state) => state.dockOpen);
+  const focus = { ...storyFocus, lens, speed, isLive: true };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these is a reason to draw soon.
-  const version = useMemo(() => ({}), [storyFocus, awaitedAnswers, lens, speed, hasDock]);
+  const version = useMemo(() => ({}), [storyFocus, awaitedAnswers, lens, speed, hasPanel]);
   // Mounting React Flow is enough for one task, so the stage begins empty.
   const isMounted = useRef(false);
   useEffect(() => {
@@ -53,10 +54,14 @@ export function useScene({ room: size, covered }: Room, hasControls: boolean): D
   const draw = (): Drawn => {
     const position = mirror.store.getState();
     if (!(isMounted.current && mirror.ready)) return { scene: { ...size, boxes: [], wires: [] }, position };
-    const isNarrowed = narrow !== undefined;
+    const staging = combined(readerFocus.staging, {
+      parts: { context: narrow === undefined },
+      room: { hasPanel, covered },
+    });
+    const memory = { ...readerFocus.memory, ...rowOrderOf(session) };
     const scene = view(
       narrow?.(mirror) ?? mirror,
-      { ...readerFocus, ...focus, ...rowOrderOf(session), answers: answers.current, isNarrowed },
+      { ...readerFocus, ...focus, staging, memory, answers: answers.current },
       size,
     );
     keepRowOrder(session, scene);

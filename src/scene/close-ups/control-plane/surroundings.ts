@@ -9,6 +9,7 @@ import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geomet
 import { programBoxes } from '../../kit/outside-programs.ts';
 import type { Box, Wire } from '../../kit/scene.ts';
 import { TRAY } from '../../kit/sheet/colours.ts';
+import { secretsIn } from '../../kit/staging.ts';
 import { nodePlate, nodeStatus, replicasOf, statusItem } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import type { Context, ControlPlaneComponent } from './context.ts';
@@ -34,7 +35,7 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
   const earlier = state.marks.filter(({ messageId = 0 }) => !request || messageId <= request.id);
   const [command] = earlier
     .flatMap(({ fact, at }) =>
-      fact.say === 'command' && at >= (context.focus.commandsFrom ?? 0) ? [fact.command] : [],
+      fact.say === 'command' && at >= (secretsIn(context.focus).before ?? 0) ? [fact.command] : [],
     )
     .slice(-1);
   const before = kubectl.x - frame.x - 10;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { besideTask } from '../../../lessons/format/stop-picture.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, Reader } from '../../../testing/pictures/reader.ts';
 import { BAD } from '../../kit/colours.ts';
@@ -6,11 +7,11 @@ import type { Size } from '../../kit/geometry.ts';
 import { scale } from '../../kit/sheet/acts.ts';
 import { SLOW_MS } from '../../kit/sheet/load-chart.ts';
 
-const guided = { touch: [], hasNote: false, isSilent: false, isBesideTask: true };
+const staging = besideTask();
 const HALF_A_PHONE: Size = { width: 390, height: 400 };
 
 function wordsOf(reader: Reader, size: Size, only?: string[]): string {
-  const scene = reader.scene(size, { guided, only, hasControls: false });
+  const scene = reader.scene(size, { staging, only, hasControls: false });
   expect(pictureFlaws(scene)).toEqual([]);
   return JSON.stringify(scene.boxes).replaceAll('\u00a0', ' ');
 }
@@ -25,7 +26,7 @@ it('draws the Service at which requests end, and lets the customers speak', asyn
 it('shows customers who get the wrong page as unhappy', async () => {
   const reader = (await Reader.of('cluster')).example('nodes').wait(8_000);
   const verdictOn = (wrongPage: string): string | undefined => {
-    const scene = reader.scene(DESK, { guided: { ...guided, wrongPage }, hasControls: false });
+    const scene = reader.scene(DESK, { staging: { ...staging, wrongPage }, hasControls: false });
     expect(pictureFlaws(scene)).toEqual([]);
     return scene.boxes.find(({ id }) => id === 'users')?.label;
   };
@@ -36,7 +37,7 @@ it('shows customers who get the wrong page as unhappy', async () => {
 it('lets a crowd frown only about requests that are not served, however slow the others are', async () => {
   const reader = (await Reader.of('load')).example('queue');
   const crowds = () =>
-    [{}, { guided }].map((focus) => reader.scene(DESK, focus).boxes.find(({ id }) => id === 'users')?.marks);
+    [{}, { staging }].map((focus) => reader.scene(DESK, focus).boxes.find(({ id }) => id === 'users')?.marks);
   const frowns = () => crowds().map((marks) => marks?.some((mark) => 'fill' in mark && mark.fill === BAD));
   const users = () => reader.cluster.users()[0];
   reader.set('rate', '36');
@@ -51,7 +52,7 @@ it('lets a crowd frown only about requests that are not served, however slow the
 it('does not let a customer at the proxy smile at the wrong page', async () => {
   const reader = (await Reader.of('routes')).example().until(/200 OK/);
   const faceAt = (wrongPage?: string) =>
-    reader.scene(DESK, { guided: { ...guided, wrongPage } }).boxes.find(({ id }) => id === 'user');
+    reader.scene(DESK, { staging: { ...staging, wrongPage } }).boxes.find(({ id }) => id === 'user');
   expect(faceAt('teapots')).not.toEqual(faceAt());
   expect(faceAt('Soup')).toEqual(faceAt());
 });
@@ -70,7 +71,7 @@ it.each([
   const reader = (await Reader.of('cluster')).example('nodes');
   for (const replicas of [3, 0]) {
     reader.act(scale('Deployment/default/shop', replicas)).wait(8_000);
-    const scene = reader.scene(size, { guided, hasControls: false });
+    const scene = reader.scene(size, { staging, hasControls: false });
     expect(pictureFlaws(scene)).toEqual([]);
     expect(Math.max(...scene.boxes.map(({ y, height }) => y + height))).toBeGreaterThan(0.88 * size.height);
   }

@@ -10,8 +10,10 @@ import { bySuite } from '../../../engine/testing/effort.ts';
 import { pictureFlaws, wordCount } from '../../../testing/pictures/flaws.ts';
 import { picturesByLanguage, TESTED_IDEAS } from '../../../testing/pictures/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from '../../../testing/pictures/reader.ts';
+import { onSlide } from '../../../ui/lessons/guide/on-slide.ts';
 import { withCaption } from '../../kit/caption.ts';
 import type { Size } from '../../kit/geometry.ts';
+import { illustration } from '../../kit/staging.ts';
 import { sceneToSvg } from '../../kit/svg.ts';
 
 const MOST_WORDS = 60;
@@ -58,7 +60,7 @@ describe.each(ideas)('%s', (idea, picture, states) => {
       ),
     );
     expect(flaws).toEqual([]);
-    const slide = { guided: { touch: [], hasNote: false, isSilent: false, isPresented: true } };
+    const slide = { staging: onSlide() };
     // Present mode enlarges a scene so that 12 px become 20, and the map makes use of that.
     expect(pictureFlaws(reader.scene(DESK, slide), idea === 'cluster' ? 12 : undefined)).toEqual([]);
     expect(wordCount(reader.scene())).toBeLessThanOrEqual(idea === 'cluster' ? MOST_WORDS_ON_MAP : MOST_WORDS);
@@ -84,11 +86,11 @@ it.runIf(TESTED_IDEAS.includes('cluster'))(
   'leaves half of a phone to the lesson beside the nodes and customers',
   async () => {
     const reader = (await Reader.of('cluster')).example('nodes').press('plug/kind-worker').wait(8_000);
-    const guided = { touch: [], hasNote: false, isSilent: false };
+    const staging = illustration([]);
     for (const [, views] of languages) {
       const scene = reader.scene(
         { width: 390, height: 400 },
-        { guided, hasControls: false },
+        { staging, hasControls: false },
         views.get('cluster')!(reader.subject),
       );
       expect(pictureFlaws(scene)).toEqual([]);

@@ -8,6 +8,7 @@ import { isGateway } from '../../../model/network/gateways.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { saysOf } from '../../kit/cards/users.ts';
+import { includes, isFar } from '../../kit/staging.ts';
 import type { GraphBuilder } from '../reading/builder.ts';
 import type { Part } from '../reading/parts.ts';
 import { isFromPod, policyAgainst, senderOf } from './calls.ts';
@@ -40,7 +41,7 @@ export function addObjects(
     if (isGateway(object)) graph.join(graph.users(), [part], 'entrance');
   }
   if ([...graph.parts.values()].some((part) => part.namespace === namespace)) return;
-  const kind = focus.isNarrowed ? WORDS.emptyStep : WORDS.empty;
+  const kind = includes(focus, 'context') ? WORDS.empty : WORDS.emptyStep;
   graph.add({ id: `empty/${namespace}`, type: 'absent', name: '', kind, namespace, rows: [] });
 }
 
@@ -77,7 +78,7 @@ export function addObservedCalls(context: AppsContext, graph: GraphBuilder): voi
 }
 
 export const showsUsers = ({ focus, shows, users }: AppsContext): boolean =>
-  !focus.guided?.isPresented && shows('users') && (!focus.isNarrowed || users !== undefined);
+  !isFar(focus) && shows('users') && (includes(focus, 'context') || users !== undefined);
 
 /** Users may call a Service that is not published. A dashed arrow shows the one that their button offers. */
 export function addUsers({ state, users, wayIn, service }: AppsContext, graph: GraphBuilder): void {

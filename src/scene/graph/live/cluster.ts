@@ -7,6 +7,7 @@ import type { IconName } from '../../kit/drawing/icons.ts';
 import { icon } from '../../kit/drawing/row.ts';
 import type { Paint } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR } from '../../kit/sheet/colours.ts';
+import { includes, isFar } from '../../kit/staging.ts';
 import { foremost, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import { type Behaviour, type Block, type Blocks, note, strong } from '../drawing/blocks.ts';
@@ -25,7 +26,7 @@ const MOST_NODES = 6;
 
 export function clusterBlocks(context: AppsContext): Blocks {
   const { state, focus, hasControls, shows } = context;
-  const isLesson = focus.only !== undefined && !focus.isNarrowed && !focus.guided?.isPresented;
+  const isLesson = focus.only !== undefined && includes(focus, 'context') && !isFar(focus);
   const isShown = (id: string, part = id): boolean => (isLesson && shows(part)) || isWanted(context, id);
   const paintOf = (id: string, isBad = false): Paint => ({ ...CARD, ...emphasisOf(context, id, isBad) });
   const kubectl: Behaviour = {

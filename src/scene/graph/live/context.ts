@@ -19,6 +19,7 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { type Context, contextOf } from '../../kit/cards/context.ts';
 import type { Focus } from '../../kit/focus.ts';
+import { includes } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { type Change, changesOf } from './changes.ts';
 import { WORDS } from './text.ts';
@@ -53,7 +54,7 @@ export function appsContextOf(real: ClusterState, focus: Focus): AppsContext {
   const usual = contextOf(state, focus);
   const store = storeOf(state);
   const map = appMapOf(store);
-  const isLarge = !focus.guided && !focus.isNarrowed && map.workloads.length > FEW_WORKLOADS;
+  const isLarge = includes(focus, 'extras') && includes(focus, 'context') && map.workloads.length > FEW_WORKLOADS;
   // In a larger app, a pod that sends requests is a part of the app, and not its users.
   const context = isLarge ? { ...usual, users: mainUsers(state.users.filter(({ isScript }) => !isScript)) } : usual;
   const entrance = entranceOf(context, map.entrances);

@@ -4,6 +4,7 @@ import { BAD, INK, SOFT } from '../../kit/colours.ts';
 import { INSET } from '../../kit/drawing/boxes.ts';
 import { type Items, icon } from '../../kit/drawing/row.ts';
 import type { Paint } from '../../kit/scene.ts';
+import { includes, isFar } from '../../kit/staging.ts';
 import { troubleOf } from '../../kit/trouble.ts';
 import { type Behaviour, type Block, boxed, line, note, painted, stack } from '../drawing/blocks.ts';
 import type { Overlay } from '../drawing/graph.ts';
@@ -15,7 +16,7 @@ import type { Namespace, OpenNamespace } from './namespaces.ts';
 import { WORDS } from './text.ts';
 
 export function editCallsButton({ hasControls, focus, map }: AppsContext): Block | false {
-  const mayEdit = hasControls && !focus.guided && !focus.isNarrowed && focus.preview === undefined;
+  const mayEdit = hasControls && includes(focus, 'extras') && includes(focus, 'context') && focus.preview === undefined;
   const id = `edit-calls/${map.workloads[0]?.metadata.namespace}`;
   return mayEdit && map.workloads.length > 1 && buttonBlock(id, WORDS.editCalls, { do: 'edit-calls' });
 }
@@ -25,7 +26,7 @@ const contentsText = ({ apps, services }: Namespace): string =>
 
 export function frameOf(context: AppsContext, namespace: Namespace): ReturnType<Overlay['frameOf']> {
   const { name } = namespace;
-  const says = context.focus.isNarrowed ? WORDS.namespace.narrowed : contentsText(namespace);
+  const says = includes(context.focus, 'context') ? contentsText(namespace) : WORDS.namespace.narrowed;
   return {
     behaviour: { ...objectBehaviour(context, `Namespace//${name}`, [says]), isActive: false, tooltip: undefined },
     control: toggle(`namespace/${name}`, 'folded', 'up', WORDS.namespace.fold(name)),
@@ -37,10 +38,10 @@ export const pill = (behaviour: Behaviour, items: Items, paint: Paint = INSET): 
 
 /** Namespaces that the cluster makes and leaves empty are left out. */
 export function foldedNamespaces(context: AppsContext, folded: readonly Namespace[]): Block[] {
-  const { isNarrowed, guided, choices } = context.focus;
+  const { focus } = context;
   const isShown = ({ name, apps }: Namespace): boolean =>
-    isNarrowed || guided?.isPresented
-      ? choices?.[`namespace/${name}`] !== undefined
+    !includes(focus, 'context') || isFar(focus)
+      ? focus.choices?.[`namespace/${name}`] !== undefined
       : apps.length > 0 || !['kube-public', 'kube-node-lease'].includes(name);
   return folded.filter(isShown).map((namespace) => {
     const { name, apps } = namespace;

@@ -9,6 +9,7 @@ import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';
 import { prefixOf, shortNamesOf } from '../../kit/prefix.ts';
+import { includes } from '../../kit/staging.ts';
 import { addArrows, uncalledIn } from '../reading/arrows.ts';
 import { GraphBuilder } from '../reading/builder.ts';
 import type { Graph, Link, MayMerge, Part } from '../reading/parts.ts';
@@ -136,7 +137,7 @@ function shownOf(context: AppsContext, builder: GraphBuilder, open: readonly Ope
     const service = type === 'entrance' && id.startsWith('Service/') && builder.service(id);
     if (service && gatewayServedBy(service)) return false;
     if (type === 'users') return showsUsers(context);
-    if (type === 'api') return !context.focus.guided && !context.focus.isNarrowed;
+    if (type === 'api') return includes(context.focus, 'extras') && includes(context.focus, 'context');
     return namespace === undefined || open.some(({ name }) => name === namespace);
   };
   const arrows = [...builder.arrows.values()].filter(

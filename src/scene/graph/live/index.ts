@@ -5,6 +5,7 @@ import { bottom, rect, right, type Size } from '../../kit/geometry.ts';
 import { withLeastType } from '../../kit/least-type.ts';
 import type { Box, Scene, View, Wire } from '../../kit/scene.ts';
 import { boundsOf, disc } from '../../kit/sheet/marks.ts';
+import { includes } from '../../kit/staging.ts';
 import { withFaults } from '../../kit/wires.ts';
 import { type Block, type Blocks, beside, boxesOf, flowing, line, NOTE, note, sentence } from '../drawing/blocks.ts';
 import { enlarged, type Fragment, moved } from '../drawing/fragment.ts';
@@ -127,7 +128,7 @@ function legendOf(
   wires: readonly Wire[],
   width: number,
 ): Blocks {
-  if (focus.guided) return [];
+  if (!includes(focus, 'extras')) return [];
   const monitoring = [
     ...customResourcesIn(state).filter((one) => isUnattended(state, one)),
     ...store.list('ConfigMap'),

@@ -13,6 +13,7 @@ import { referencesOf } from '../../../model/objects/references.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import type { App } from '../../kit/apps.ts';
 import { customResourcesIn, EXTRA, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
+import { includes } from '../../kit/staging.ts';
 import { type AppsContext, isWanted } from './context.ts';
 import { guardsOf, isDrawnAsParent, isGiven } from './notes.ts';
 import { selectsApp } from './selectors.ts';
@@ -74,7 +75,7 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
     const isEmpty = own.apps.length + own.services.length === 0 && !hasRoutes && !withCustom.has(whole.name);
     const fits = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && frames < MOST_FRAMES);
     const isForCluster = context.isLarge ? isOfAddOn(whole) : isFoldedAddOn(whole);
-    const isAside = isForCluster || (focus.isNarrowed === true && isSystemNamespace(whole.name));
+    const isAside = isForCluster || (!includes(focus, 'context') && isSystemNamespace(whole.name));
     const hasRoom = fits && !(hasApps && isAside);
     const opensUnasked = isEmpty ? isBare && whole.name === 'default' : hasRoom;
     if (opensUnasked) [workloads, frames] = [workloads + own.apps.length, frames + 1];
@@ -140,7 +141,7 @@ function opened(context: AppsContext, namespace: Namespace): OpenNamespace {
   const choice = focus.choices?.[`objects/${name}`];
   // A ServiceAccount's tile names its roles already, and Helm's record of a release is no part of the app.
   const areRoutine =
-    !focus.isNarrowed &&
+    includes(focus, 'context') &&
     loose.some((one) => one.kind.startsWith('Role') || one.metadata.labels?.owner === 'helm' || isMonitoring(one));
   const isFew = Math.max(loose.length, apps.length) <= FEW_LOOSE && !areRoutine && !context.isLarge;
   const showsLoose = choice === undefined ? isFew : choice === 'yes';

@@ -50,7 +50,7 @@ export function usersCard(context: CardContext): Card {
   const { caption, action } = controlOf({ ...context, users, service: users?.service }, offered, isBad);
   // A drill has users at every entrance, and its report and captions count them all.
   const failed = (users?.spec.isShown ? state.users : users ? [users] : []).reduce(
-    (sum, one) => sum + lossesOf(one, context.focus.guided?.leftBySlides?.unserved).failed,
+    (sum, one) => sum + lossesOf(one, context.focus.memory?.baseline?.unserved).failed,
     0,
   );
   const faces: Block = { ...FACES, draw: (area) => marksOf(customers(centre(area), percent ?? 100, 0.54)) };

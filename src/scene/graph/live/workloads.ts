@@ -6,6 +6,7 @@ import type { App } from '../../kit/apps.ts';
 import { BAD, INK, mix, WARN } from '../../kit/colours.ts';
 import { optional, space } from '../../kit/drawing/row.ts';
 import { clamp } from '../../kit/geometry.ts';
+import { includes } from '../../kit/staging.ts';
 import { isDown, troubleOf } from '../../kit/trouble.ts';
 import {
   type Block,
@@ -74,7 +75,7 @@ export function workloadCard(context: CardContext, part: Part, app: App): Card {
     ];
     return [...all, (isOpen || all.length > 0) && gap(4)];
   };
-  const storage = !focus.guided && storageOf(context, app);
+  const storage = includes(focus, 'extras') && storageOf(context, app);
   const bars = closedBars(context, services, app);
   const lead = detail === 'thin' ? thinTiles(context, app) : undefined;
   const body = [
@@ -91,7 +92,7 @@ export function workloadCard(context: CardContext, part: Part, app: App): Card {
         one.isBad ||
         one.key.startsWith('Gateway/') ||
         isWanted(context, one.key) ||
-        focus.isNarrowed ||
+        !includes(focus, 'context') ||
         (!context.isLarge && !one.key.startsWith('NetworkPolicy/')),
     );
     const forTrouble =
@@ -149,7 +150,7 @@ function detailsOf({ focus }: CardContext, { rows }: Part, app: App, width: numb
       ['text', 'calls', 'outside'].includes(sign) || (sign === 'volume' && /^\D/.test(size ?? '')),
   );
   return [
-    !focus.guided &&
+    includes(focus, 'extras') &&
       flowing(
         factsOf(app).map((fact) => sentence(fact, width)),
         width,

@@ -9,6 +9,7 @@ import { type ClusterState, objectsOf } from '../../../model/state/cluster-state
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { type App, Apps, byAge, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
+import { isFar } from '../staging.ts';
 
 export interface Context {
   readonly state: ClusterState;
@@ -28,12 +29,12 @@ export interface Context {
 /** The first objects of a step say which app and which Service it is about. */
 const MOST_ASKED = 200;
 
-/** Present mode says these in words, above the picture. */
+/** For a distant reader, these are said in words above the picture. */
 const AROUND_MACHINES = ['kubectl', 'workloads', 'services', 'users'];
 
 export function contextOf(state: ClusterState, focus: Focus): Context {
   const { selection, step, only, points = [], choices } = focus;
-  const apps = new Apps(state, undefined, focus.guided?.colours);
+  const apps = new Apps(state, undefined, focus.memory?.colours);
   const users = mainUsers(state.users);
   const selected = selection?.type === 'object' ? [selection.key] : [];
   const about = [
@@ -56,9 +57,8 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   // Of several Services that are equally meant, the one that receives requests stays open.
   const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
   const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
-  const isPresented = focus.guided?.isPresented === true;
   const shows = (part: string): boolean =>
-    isPresented && (AROUND_MACHINES.includes(part) || (part === 'cloud' && !named && !addressOf(state, 'cloud')))
+    isFar(focus) && (AROUND_MACHINES.includes(part) || (part === 'cloud' && !named && !addressOf(state, 'cloud')))
       ? false
       : showsPart(only, part);
   return {

@@ -5,6 +5,7 @@ import { BRAND, INK, INVERSE, ON_APP, ON_BRAND, OUTLINE, SOFT, SURFACE } from '.
 import { textWidth } from '../drawing/measure.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Action, DragStop } from '../scene.ts';
+import { includes, isScripted, secretsIn } from '../staging.ts';
 import { attemptOf } from './acts.ts';
 import { NOTE, TRAY } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
@@ -19,7 +20,7 @@ const LABEL = { size: SMALL, isBold: true };
 
 /** What only changes the picture always works, unless it could show the answer to an open question. */
 const works = (sheet: Sheet, id: string, action: Action): boolean =>
-  sheet.offers(id) || (action.do === 'choose' && !sheet.focus.guided?.isSilent);
+  sheet.offers(id) || (action.do === 'choose' && !secretsIn(sheet.focus).answer);
 
 export interface ButtonOptions {
   readonly isPrimary?: boolean;
@@ -99,8 +100,7 @@ export function segments(sheet: Sheet, id: string, area: Rect, all: readonly Seg
   const inner = inset(area, 4);
   const needs = all.map(({ caption }) => textWidth(caption, LABEL) + 12);
   const needed = needs.reduce((sum, one) => sum + one, 0);
-  const isShut = (one: Segment): boolean =>
-    sheet.focus.guided !== undefined && !works(sheet, `${id}/${one.id}`, one.action);
+  const isShut = (one: Segment): boolean => isScripted(sheet.focus) && !works(sheet, `${id}/${one.id}`, one.action);
   const isSign = all.every(isShut);
   const isShown = all.map((one) => one.isChosen || !isShut(one));
   const edge = (i: number): number => (inner.width * needs.slice(0, i).reduce((sum, one) => sum + one, 0)) / needed;
@@ -212,7 +212,7 @@ export function note(
   words: string,
   { side, width, lines }: NoteOptions,
 ): void {
-  if (sheet.focus.guided?.hasNote === false || sheet.isSlowed || momentsSinceAct(sheet) < RESULT_MOMENTS) return;
+  if (!includes(sheet.focus, 'hints') || sheet.isSlowed || momentsSinceAct(sheet) < RESULT_MOMENTS) return;
   if (!sheet.canAct || wasTried(sheet, name) || sheet.choice(name) !== undefined) return;
   const style = { ...LABEL, width: width - 22, lines, colour: ON_APP };
   const size = inset(boundsOf(text(target, words, style)), -11, -6);

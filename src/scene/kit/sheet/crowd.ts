@@ -9,6 +9,7 @@ import type { UsersView } from '../../../model/views/users.ts';
 import { type App, selects } from '../apps.ts';
 import { BAD, OUTLINE } from '../colours.ts';
 import { bottom, type Point, point, type Rect, right } from '../geometry.ts';
+import { includes } from '../staging.ts';
 import { scaleOf } from './charts.ts';
 import { knob, note } from './controls.ts';
 import { CHART, failingShown, latestOf } from './load-chart.ts';
@@ -79,7 +80,7 @@ export function addCrowd(sheet: Sheet, { service, groups, latest }: Crowd, area:
       point(area.x + 82 + 56 * (i % 2), along((i - (i % 2) + 1 + lift) * step)),
       point(along((i + 0.5) * step), isInStreet ? bottom(area) - 31 * scale : area.y + 58),
     );
-    return person(at, i >= count - unhappy, scale, sheet.focus.figure ? 0 : i);
+    return person(at, i >= count - unhappy, scale, includes(sheet.focus, 'ornament') ? i : 0);
   });
   const words = CHART.rate(Math.round(10 * (rate + others)) / 10);
   const caption = text(shifted(area, 0, 14), words, {

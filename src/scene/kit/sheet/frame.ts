@@ -4,6 +4,7 @@ import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';
 import { type Action, type Box, cellAt, type Mark, type Scene, type Tiles, type View } from '../scene.ts';
+import { combined, includes, isFar, isRecorded, roomAround, secretsIn } from '../staging.ts';
 import { beadMs, MOST_BEADS } from '../travel.ts';
 import { button } from './controls.ts';
 import { cropOf } from './crop.ts';
@@ -20,15 +21,15 @@ import { SMALL, TITLE, text, typeSize, withType } from './type.ts';
 const LEAST_SCALE = 14.01 / SMALL;
 /** Above an open editor or terminal, a smaller picture says more than a part of one. */
 const LOW_ROOM_SCALE = 0.5;
-/** Present mode enlarges a scene so that type of 12 px can be read. */
-const PRESENTED_SCALE = 12 / SMALL;
-/** A slide has type of this size wherever that fits. */
-const PRESENTED_TYPE = 22;
-/** Beside a lesson the room is about square. The arrangement for phones is taken only below this scale. */
-const GUIDED_WIDE_SCALE = 0.6;
-/** Beside a task it is taken as soon as the wide one's type would be too small, even when cropped. */
-const TASK_WIDE_SCALE = 0.66;
-/** Beside a lesson, a larger upright picture would dwarf the task. */
+/** A scene that is read from afar is enlarged, so that type of 12 px can be read. */
+const FAR_SCALE = 12 / SMALL;
+/** Such a scene has type of this size wherever that fits. */
+const FAR_TYPE = 22;
+/** A picture that must fit takes the arrangement for phones only below this scale. */
+const FITTED_WIDE_SCALE = 0.6;
+/** In a shared room it does so as soon as the wide one's type would be too small, even when cropped. */
+const SHARED_WIDE_SCALE = 0.66;
+/** In a shared room, a larger upright picture would dwarf what stands beside it. */
 const MOST_UPRIGHT_SCALE = 1;
 /** On the stage, the buttons for examples and the command stand above the picture. */
 const BAR = 36;
@@ -42,54 +43,46 @@ const MARGIN = 0.985;
 export const pictureView =
   (picture: Picture, subject: string): View =>
   (state, focus, size) => {
-    const { guided } = focus;
-    const top = focus.isLive && focus.hasControls && !guided ? BAR : 0;
+    const { fit, isShared, hasPanel } = roomAround(focus);
+    const top = focus.isLive && focus.hasControls && includes(focus, 'examples') ? BAR : 0;
     const room = { width: size.width, height: size.height - (top && top + BELOW) };
     const wide = scaleFor(WIDE, room);
     const narrow = scaleFor(NARROW, room);
     const own = picture.sizeIn?.(room, new Sheet(state, focus, false));
-    const prefersNarrow = guided
-      ? room.width < NARROW.width ||
-        (narrow > wide && wide <= (guided.isBesideTask ? TASK_WIDE_SCALE : GUIDED_WIDE_SCALE))
-      : room.width < WIDE.width * LEAST_SCALE || (narrow > wide && !focus.hasDock);
+    const prefersNarrow = fit
+      ? room.width < NARROW.width || (narrow > wide && wide <= (isShared ? SHARED_WIDE_SCALE : FITTED_WIDE_SCALE))
+      : room.width < WIDE.width * LEAST_SCALE || (narrow > wide && !hasPanel);
     const isNarrow = own ? own.width < LEAST_WIDE : prefersNarrow;
     const most = { width: (MARGIN * room.width) / LEAST_SCALE, height: (MARGIN * room.height) / LEAST_SCALE };
-    const isSquare = guided?.isBesideTask && room.width >= NARROW.width && room.height > SQUARE * room.width;
-    const sheet = withType(guided?.isPresented && !isNarrow ? PRESENTED_TYPE : typeSize(), () =>
+    const isSquare = isShared && room.width >= NARROW.width && room.height > SQUARE * room.width;
+    const sheet = withType(isFar(focus) && !isNarrow ? FAR_TYPE : typeSize(), () =>
       drawn(
         picture,
         state,
-        isSquare ? { ...focus, guided: { ...guided, isSquare } } : focus,
+        isSquare ? { ...focus, staging: combined(focus.staging, { room: { isSquare } }) } : focus,
         isNarrow,
         keyIn(state, subject),
-        guided ? undefined : most,
+        fit ? undefined : most,
         own,
       ),
     );
     if (!picture.isFlat) addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);
-    const crop = guided && !own && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
-    const inner =
-      guided?.isBesideTask && !isNarrow && !own ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
+    const crop = fit && !own && sheet.lack === undefined ? cropOf(sheet, focus.memory?.crop) : undefined;
+    const inner = isShared && !isNarrow && !own ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
     const scale = Math.max(
-      guided
-        ? guided.isPresented && !guided.mayShrink
-          ? PRESENTED_SCALE
-          : 0
-        : focus.hasDock && !isNarrow
-          ? LOW_ROOM_SCALE
-          : LEAST_SCALE,
-      Math.min(scaleFor(crop ?? sheet, inner), isNarrow && guided?.isBesideTask ? MOST_UPRIGHT_SCALE : Infinity),
+      fit ? (fit === 'crop' ? FAR_SCALE : 0) : hasPanel && !isNarrow ? LOW_ROOM_SCALE : LEAST_SCALE,
+      Math.min(scaleFor(crop ?? sheet, inner), isNarrow && isShared ? MOST_UPRIGHT_SCALE : Infinity),
     );
     const scene = sceneOf(sheet, picture, room, top, scale, crop);
     const { speed = 1 } = focus;
     const slow = sheet.by(TEXT.slowMotion, TEXT.slow);
     const fast = sheet.by(TEXT.fastClock(speed), `${speed}×`);
-    if (scene.live && sheet.isSlowed && guided?.isBesideTask)
+    if (scene.live && sheet.isSlowed && isShared)
       return { ...scene, live: { ...scene.live, slowMotion: TEXT.slowMotion } };
     if (focus.isLive && sheet.isSlowed) {
       const sign = clock(slow, TEXT.slowMotion, top === 0);
-      const corner = guided?.isPresented && point(scene.width - sign.width, scene.height - sign.height);
+      const corner = isFar(focus) && point(scene.width - sign.width, scene.height - sign.height);
       return { ...scene, boxes: [...scene.boxes, { ...sign, ...corner }] };
     }
     return top > 0 && speed > 1 ? { ...scene, boxes: [...scene.boxes, clock(fast, TEXT.fastClock(speed))] } : scene;
@@ -104,7 +97,7 @@ function clock(words: string, label: string, hasGround = false): Box {
   return { id: 'fast-clock', layer: 'control', ...area, marks, isFixed: true, label };
 }
 
-/** Beside a task, only scenery comes closer than this to the room's sides. */
+/** In a shared room, only scenery comes closer than this to the room's sides. */
 const gutterIn = ({ width }: Size): number => clamp((width - 680) / 9, 0, 24);
 
 const scaleFor = (sheet: Size, room: Size): number =>
@@ -178,7 +171,7 @@ function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [examp
     ],
     { label: sentence },
   );
-  if (example !== undefined && !sheet.focus.guided)
+  if (example !== undefined && includes(sheet.focus, 'examples'))
     button(sheet, 'example', point(x, y + 125), TEXT.showExample, { do: 'example', example }, { isPrimary: true });
   sheet.say(sentence);
 }
@@ -222,8 +215,8 @@ export function sceneOf(
   const scaled = (area: Rect): Rect => rect(area.x * scale, area.y * scale, area.width * scale, area.height * scale);
   const tilesIn = ({ id }: Box): Partial<Box> | undefined => {
     const tiles = sheet.tiles.get(id)?.(scale);
-    // A figure's player knows only marks.
-    return tiles && (sheet.focus.figure ? { marks: marksOfTiles(tiles) } : { tiles });
+    // The player of a recording knows only marks.
+    return tiles && (isRecorded(sheet.focus) ? { marks: marksOfTiles(tiles) } : { tiles });
   };
   const boxOf = (one: Box): Box => ({
     ...one,
@@ -248,7 +241,7 @@ export function sceneOf(
       ...(own && { own: [at(own[0]), at(own[1])] as const }),
     })),
     queries: sheet.questions.queries,
-    situation: sheet.focus.guided?.isSilent ? undefined : sheet.situation,
+    situation: secretsIn(sheet.focus).answer ? undefined : sheet.situation,
     ...(sheet.focus.isLive && {
       live: {
         speed: sheet.speed ?? speed,

@@ -6,6 +6,7 @@ import { failingOf, type LoadHistory, type LoadPoint, meanWaitOf, sumOfPoints } 
 import { catalogue } from '../../../words/catalogue.ts';
 import { BAD, BRAND, GOOD, INK, mix, OUTLINE, SOFT, WARN } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
+import { secretsIn } from '../staging.ts';
 import { chart, scaleOf } from './charts.ts';
 import { boundsOf, type Drawing, line, path } from './marks.ts';
 import type { Sheet } from './sheet.ts';
@@ -171,7 +172,7 @@ export function addLoadChart(
   ]);
   // What has prepared a lesson's step was not the reader's doing.
   const places = acts
-    .filter((at) => at > Math.max(span.from, sheet.focus.commandsFrom ?? 0))
+    .filter((at) => at > Math.max(span.from, secretsIn(sheet.focus).before ?? 0))
     .map(scaleOf(span.from, to, plot.x, right(plot)));
   const y = bottom(plot);
   const marks = places.map((x) => [

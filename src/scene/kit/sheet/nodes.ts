@@ -5,6 +5,7 @@ import { BAD_SURFACE, mix, OUTLINE } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
 import { bottom, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
+import { isFar } from '../staging.ts';
 import { nodeLabel, nodeStatus } from '../status.ts';
 import { doing, switchPower } from './acts.ts';
 import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SHADOW, TRAY } from './colours.ts';
@@ -82,10 +83,7 @@ export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Draw
   // Nobody could see the colour of a lamp from the back row.
   const { isReady } = nodeStatus(state, name);
   const isWrong =
-    sheet.focus.guided?.isPresented &&
-    area.height >= BAR_HEIGHT &&
-    state.object(`Node//${name}`) !== undefined &&
-    !isReady;
+    isFar(sheet.focus) && area.height >= BAR_HEIGHT && state.object(`Node//${name}`) !== undefined && !isReady;
   const litLamp = isReady ? LAMP_ON : LAMP_WRONG;
   // Where the word "Node" is being taught, a narrow bar has it in a line of its own.
   const [kind, shownName] = titleOf(sheet, name, width);

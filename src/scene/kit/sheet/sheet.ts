@@ -7,6 +7,7 @@ import type { Focus } from '../focus.ts';
 import type { Point, Rect, Size } from '../geometry.ts';
 import { Questions } from '../questions.ts';
 import type { Action, Box, Colour, Example, Live, PipeBead, Situation, TextMark, Tiles, Wire } from '../scene.ts';
+import { includes, isScripted } from '../staging.ts';
 import { boundsOf, type Drawing, isEssential, marksOf } from './marks.ts';
 
 export const WIDE: Size = { width: 960, height: 540 };
@@ -76,19 +77,19 @@ export class Sheet implements Size {
   }
 
   get apps(): Apps {
-    this.#apps ??= new Apps(this.state, this.focus.figure?.colourOf, this.focus.guided?.colours);
+    this.#apps ??= new Apps(this.state, this.focus.staging?.colourOf, this.focus.memory?.colours);
     return this.#apps;
   }
 
   /** Whether the reader may change the cluster. */
   get canAct(): boolean {
-    return this.focus.hasControls === true || Boolean(this.focus.guided?.touch.length);
+    return this.focus.hasControls === true || Boolean(this.focus.staging?.controls?.allowed?.length);
   }
 
   /** It is exported, so that nothing in it can be pressed. */
   get isStill(): boolean {
-    const { isLive, hasControls, guided } = this.focus;
-    return hasControls === false && !isLive && guided === undefined;
+    const { isLive, hasControls } = this.focus;
+    return hasControls === false && !isLive && !isScripted(this.focus);
   }
 
   /** Makes room for a large table, as far as the screen allows. An exported picture gets all that it asks for. */
@@ -100,13 +101,13 @@ export class Sheet implements Size {
 
   /** Whether the control with this id works. A lesson may allow only some. */
   offers(id: string): boolean {
-    return this.canAct && isNamed(this.focus.guided?.touch ?? ['*'], id);
+    return this.canAct && isNamed(this.focus.staging?.controls?.allowed ?? ['*'], id);
   }
 
   /** The controls that a lesson names. One that takes room, or changes what a click does, is drawn only then. */
   get askedFor(): readonly string[] {
-    const { touch, guided } = this.focus;
-    return (touch ?? (guided?.isInFrame ? [] : guided?.touch) ?? []).filter((name) => name !== '*');
+    const { featured, allowed } = this.focus.staging?.controls ?? {};
+    return (featured ?? allowed ?? []).filter((name) => name !== '*');
   }
 
   isAskedFor(id: string): boolean {
@@ -130,7 +131,7 @@ export class Sheet implements Size {
 
   /** Adds one thing. Within a layer, later things lie on earlier ones. */
   add(id: string, drawing: Drawing, { glides, area, action, ...options }: BoxOptions = {}): void {
-    const marks = this.focus.figure ? marksOf(drawing).filter(isEssential) : marksOf(drawing);
+    const marks = includes(this.focus, 'ornament') ? marksOf(drawing) : marksOf(drawing).filter(isEssential);
     if (marks.length === 0 && area === undefined) return;
     const { x, y, width, height } = area ?? boundsOf(marks);
     const cut = marks.find((mark): mark is TextMark => mark.type === 'text' && Boolean(mark.whole));

@@ -10,6 +10,7 @@ import { optionalOf } from '../cards/users.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
+import { includes } from '../staging.ts';
 import { GLYPHS } from './glyphs.ts';
 import { box, type Drawing, glyph, ornament, path, shifted } from './marks.ts';
 import { nodeName } from './nodes.ts';
@@ -42,7 +43,7 @@ export const isWrongPage = ({ body }: PastRequest, wrongPage: string | undefined
   Boolean(wrongPage && body?.includes(wrongPage));
 
 /** Undefined while nobody sends requests. */
-export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongPage): Shopfront | undefined {
+export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.staging?.wrongPage): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
   if (!users?.isAsking || users.served === undefined) return undefined;
   const { percent, isOutdated } = users.served;
@@ -63,7 +64,7 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongP
 
 /** What the shop above a lesson's picture says, with which the faces in the picture must agree. */
 export const servedBeside = (sheet: Sheet): number | undefined =>
-  sheet.focus.guided?.isBesideTask ? shopfrontOf(sheet)?.pleased : undefined;
+  includes(sheet.focus, 'shop') ? shopfrontOf(sheet)?.pleased : undefined;
 
 function isFromDeletedPod({ state }: Sheet, { pod = '' }: PastRequest): boolean {
   const metadata = state.object<Pod>(pod)?.metadata;
@@ -86,9 +87,9 @@ export function pageOf(request: PastRequest): string {
   return translatedOutput(body.replace(SIGNATURE, '').replace(/\s+/g, ' '));
 }
 
-/** Beside a task, the awning gives away another app that answers in the shop's place. */
+/** In the shop's story, the awning gives away another app that answers in the shop's place. */
 const colourOf = ({ apps, focus }: Sheet, request: PastRequest | undefined): Colour =>
-  ((focus.guided?.isBesideTask && apps.of(request?.pod)) || apps.of(request?.service))?.colour ?? BRAND;
+  ((includes(focus, 'shop') && apps.of(request?.pod)) || apps.of(request?.service))?.colour ?? BRAND;
 
 /** The answer to a request in two lines, where there is no room for a browser. */
 export function addPage(sheet: Sheet, area: Rect, request: PastRequest | undefined): void {

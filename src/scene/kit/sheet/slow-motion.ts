@@ -1,6 +1,7 @@
 /** A controller replaces a pod within milliseconds. While the clock runs, a picture shows the gap first, and says so. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
+import { includes, secretsIn } from '../staging.ts';
 import type { Sheet } from './sheet.ts';
 
 /** In real time. */
@@ -10,16 +11,18 @@ const MOMENT_MS = 1_800;
 export const isJustNow = (sheet: Sheet, at: number | undefined, moments = 1): boolean =>
   momentsSince(sheet, at) < moments;
 
-/** Whether a picture still tells of what happened then. A stop tells nothing from before it, and a slide all that it has done. */
-export function isNews({ focus: { guided, commandsFrom }, state }: Sheet, at: number | undefined, ms: number): boolean {
-  if (at === undefined || (commandsFrom !== undefined && at <= commandsFrom)) return false;
-  return (guided?.isPresented === true && commandsFrom !== undefined) || state.now - at < ms;
+/** Whether a picture still tells of what happened then. */
+export function isNews({ focus, state }: Sheet, at: number | undefined, ms: number): boolean {
+  const { before } = secretsIn(focus);
+  if (at === undefined || (before !== undefined && at <= before)) return false;
+  return (includes(focus, 'history') && before !== undefined) || state.now - at < ms;
 }
 
 /** How many moments the reader has watched since that time. A picture shows one step of a quick event in each. */
 export function momentsSince({ focus, state }: Sheet, at: number | undefined): number {
   if (at === undefined) return Number.POSITIVE_INFINITY;
-  const { guided, commandsFrom = 0, speed = guided?.isPlaying && at > commandsFrom ? 1 : undefined } = focus;
+  const { before = 0 } = secretsIn(focus);
+  const { speed = focus.staging?.playback === 'stepped' && at > before ? 1 : undefined } = focus;
   return speed === undefined ? Number.POSITIVE_INFINITY : (state.now - at) / (MOMENT_MS * speed);
 }
 

@@ -16,6 +16,7 @@ import { drawBeads, sceneOf } from '../../kit/sheet/frame.ts';
 import { withApps } from '../../kit/sheet/shared-prefix.ts';
 import { Sheet } from '../../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../../kit/sheet/type.ts';
+import { combined, isFar, isRecorded, isScripted } from '../../kit/staging.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { hasRules } from '../contents/bars.ts';
 import { contentsOf } from '../contents/index.ts';
@@ -41,7 +42,7 @@ const OPTIONAL = ['kubectl', 'users', 'etcd', ...CLIENTS, ...AGENTS] as const;
 const CONTROLS = ['switch/', 'plug/'];
 const LARGEST_TYPE = 26;
 /** A slide cannot be scrolled, so the small print gives way until all components are in sight. */
-const LEAST_PRESENTED = 8;
+const LEAST_FAR = 8;
 const MOST_NODES = 8;
 /** A room that is narrower than this is a figure's or a phone's. */
 const SMALL_ROOM = 760;
@@ -77,7 +78,7 @@ export const architectureView: View = (state, focus, room) => {
     (box): Box => (box.id === 'beads' ? { ...box, layer: 'frame' } : withoutOtherActions(box)),
   );
   const situation = { lead, rest: '' };
-  if (focus.figure) return { ...scene, boxes, live, situation };
+  if (isRecorded(focus)) return { ...scene, boxes, live, situation };
   return { ...scene, boxes, beads: live?.beads, table: tableWithComponents(map, shape), situation };
 };
 
@@ -105,15 +106,15 @@ function draw(map: MapSheet, shape: Shape, size: Size): void {
 
 function scaleFor(focus: Focus, room: Size): number {
   const usual = Math.min(leastTypeFor(focus, room), room.width < SMALL_ROOM ? 14 : Infinity);
-  const least = focus.guided?.isPresented ? LEAST_PRESENTED : usual;
+  const least = isFar(focus) ? LEAST_FAR : usual;
   return clamp(SMALL * Math.min(room.width / FULL.width, room.height / FULL.height), least, LARGEST_TYPE) / SMALL;
 }
 
 /** The only controls are switches and plugs: all of them with the choice `switches`, or else those that a lesson names. */
 function ownFocus(focus: Focus): Focus {
-  const { choices, guided } = focus;
+  const { choices, staging } = focus;
   const hasAll = choices?.switches === 'on';
-  const named = (focus.touch ?? []).filter((name) => CONTROLS.some((start) => name.startsWith(start)));
+  const named = (staging?.controls?.featured ?? []).filter((name) => CONTROLS.some((start) => name.startsWith(start)));
   const touch = hasAll ? CONTROLS.map((start) => `${start}*`) : named;
   return {
     ...focus,
@@ -122,10 +123,12 @@ function ownFocus(focus: Focus): Focus {
     numbered: undefined,
     only: undefined,
     selection: null,
-    isFreePlay: false,
     hasControls: touch.length > 0,
-    touch,
-    guided: guided && { ...guided, touch },
+    staging: combined(staging, {
+      parts: { smallPrint: false },
+      room: { isSteady: false },
+      controls: { featured: touch, allowed: isScripted(focus) ? touch : undefined },
+    }),
   };
 }
 
@@ -134,9 +137,9 @@ const isShownStep = ({ step, only }: Focus): boolean =>
   only === undefined || (step ? involvedIn(step) : []).some((actor) => only.includes(shownAs(componentOf(actor))));
 
 /** A `show` with `workers` lists the whole picture. Any other only says whose steps are told. */
-function isShown({ state }: Sheet, { only, figure }: Focus, part: (typeof OPTIONAL)[number]): boolean {
+function isShown({ state }: Sheet, { only, staging }: Focus, part: (typeof OPTIONAL)[number]): boolean {
   const names = [part, shownAs(part), ...(isArchitecturePart(part) ? [PROGRAMS[part]] : [])];
-  if (names.filter((name) => figure?.hides(name)).length > 0) return false;
+  if (names.filter((name) => staging?.hides?.(name)).length > 0) return false;
   if (only?.includes('workers') && !only.includes(shownAs(part))) return false;
   if (part === 'users') return state.users.length > 0;
   return part === 'kubectl' || AGENTS.some((agent) => agent === part) || replicasOf(state, part).length > 0;

@@ -57,7 +57,7 @@ export function addTraffic(
   if (served) {
     addService(map, layout, served, pods);
     const ways = addWays(map, layout, served);
-    if (!map.sheet.focus.figure?.hides('rules')) for (const node of layout.nodes) addRule(map, node, served);
+    if (!map.sheet.focus.staging?.hides?.('rules')) for (const node of layout.nodes) addRule(map, node, served);
     addBeads(map, layout, served, ways, pods);
   }
   if (map.contents.way) addUsers(map, layout);

@@ -3,6 +3,7 @@
 import { BAD, BRAND, IDLE_WIRE, INK, mix, WIRE } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
+import { isRecorded } from '../../kit/staging.ts';
 import { withStep } from '../../kit/wires.ts';
 import { addHeartbeats } from '../drawing/beads.ts';
 import type { MapSheet } from '../drawing/shared.ts';
@@ -31,7 +32,7 @@ export function addWires(map: MapSheet, layout: Layout, balancer: { id: string; 
   // Whole wires lie on top, so that a shared line stays whole while anything uses it.
   const rank = ({ isDashed }: Wire): number => (isDashed ? 0 : 1);
   sheet.wires.push(...wires.toSorted((one, other) => rank(one) - rank(other)));
-  if (sheet.focus.isLive && !sheet.focus.figure) addHeartbeats(map);
+  if (sheet.focus.isLive && !isRecorded(sheet.focus)) addHeartbeats(map);
 }
 
 const dead = ({ end: _end, ...wire }: Wire, colour: string): Wire => ({ ...wire, colour, width: 2.4, isDashed: true });

@@ -30,12 +30,12 @@ function placesOf({ fault: { kind, target } }: ActiveFault): string[] {
 
 /** `isRed` says whether the box with an id is drawn, and shows that something is wrong with it. */
 export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean): Alert[] {
-  const ofSlides = focus.guided?.leftBySlides?.faults ?? [];
+  const earlier = focus.memory?.baseline?.faults ?? [];
   const faults = state.faults
     .filter((one) => one.since > state.now || !placesOf(one).some(isRed))
     .map((one) => ({
       id: `fault/${one.id}`,
-      words: ofSlides.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
+      words: earlier.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
       fault: one.id,
     }));
   const hasOwnAlert = (component: Component): boolean =>

@@ -4,6 +4,7 @@ import { answered } from '../../../headless/scene.ts';
 import { watch } from '../../../testing/scenes/clusters.ts';
 import { textOf } from '../../../testing/scenes/flaws.ts';
 import '../../../words/index.ts';
+import { FREE_PLAY } from '../../../ui/session/free-play.ts';
 import { mapAt } from '../index.ts';
 
 const deploymentOf = (name: string, image: string): string => `{apiVersion: apps/v1, kind: Deployment,
@@ -15,7 +16,12 @@ it('marks a mistyped image in free play, but neither a described one nor those o
   const markedAfter = (images: Record<string, string>, isFreePlay = true): string[] => {
     for (const [name, image] of Object.entries(images)) watched.cluster.apply(deploymentOf(name, image));
     watched.cluster.advance(15_000);
-    const { boxes } = answered(mapAt('machines'), watched, { isFreePlay }, { width: 1440, height: 750 });
+    const { boxes } = answered(
+      mapAt('machines'),
+      watched,
+      { staging: isFreePlay ? FREE_PLAY : undefined },
+      { width: 1440, height: 750 },
+    );
     return boxes.filter((box) => textOf([box]).includes('unknown image')).map(({ id }) => id);
   };
   watched.cluster.apply(

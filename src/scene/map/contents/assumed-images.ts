@@ -5,6 +5,7 @@ import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { SOFT } from '../../kit/colours.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes } from '../../kit/staging.ts';
 import { TEXT } from '../text.ts';
 import type { Note } from './notes.ts';
 import type { Row } from './rows.ts';
@@ -15,7 +16,7 @@ const MOST_PODS_EXAMINED = 10;
 
 export function assumedImageNotesOf({ state, focus }: Sheet, rows: readonly Row[]): Map<Row, Note> {
   const marked = new Map<Row, Note>();
-  for (const row of focus.isFreePlay ? rows : []) {
+  for (const row of includes(focus, 'smallPrint') ? rows : []) {
     if (row.isSystem || row.type === 'band') continue;
     if (row.pods.slice(-MOST_PODS_EXAMINED).some((pod) => hasAssumedImage(state, pod)))
       marked.set(row, { words: TEXT.row.assumedImage, short: TEXT.row.assumedImageShort, colour: SOFT });

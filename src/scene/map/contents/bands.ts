@@ -5,6 +5,7 @@ import { groupBy } from '../../../model/lists.ts';
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { isEquipment } from '../../kit/creation.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes } from '../../kit/staging.ts';
 import type { Parts } from '../parts.ts';
 import type { Row } from './rows.ts';
 
@@ -16,7 +17,7 @@ const podsOf = (rows: readonly Row[]): Pod[] => ([] as Pod[]).concat(...rows.map
 
 /** The rows that are drawn, with the bands' headings among them. A band that has one of the `wanted` rows is open. */
 export function inBands(sheet: Sheet, parts: Parts, rows: readonly Row[], wanted: readonly Row[]): Row[] {
-  const addOns = sheet.focus.guided?.isInLab ? namespacesOfAddOns(rows) : [];
+  const addOns = includes(sheet.focus, 'addOns') ? [] : namespacesOfAddOns(rows);
   const sortKey = ({ isSystem, namespace }: Row): string => {
     // A line that stands for a namespace counts all of its pods, as kubectl does.
     if (isSystem && !addOns.includes(namespace)) return '~~';

@@ -111,8 +111,8 @@ export function shelfOf(
   const inRows = new Set(rows.flatMap(({ chips }) => chips.map(({ key }) => key)));
   const isBound = (object: KubernetesObject): boolean =>
     object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Bound';
-  // A detour leaves out what the slides have put there, until it changes or is in trouble.
-  const left = focus.guided?.leftBySlides?.etcdRevision ?? -1;
+  // What was there before the reader took over is left out, until it changes or is in trouble.
+  const left = focus.memory?.baseline?.etcdRevision ?? -1;
   const isSelected = (key: string): boolean => focus.selection?.type === 'object' && focus.selection.key === key;
   const chips = others
     .filter((object) => !isBound(object) && !inRows.has(keyIn(object)))

@@ -4,6 +4,7 @@ import { virtualTime } from '../../kit/api-time.ts';
 import type { SeenColumns } from '../../kit/focus.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes } from '../../kit/staging.ts';
 import type { Parts } from '../parts.ts';
 import { hasPods, type Row } from './rows.ts';
 
@@ -40,7 +41,7 @@ export function nodesOf(sheet: Sheet, parts: Parts, rows: readonly Row[]): strin
   const wanted = new Set([...workersOf(sheet), ...state.machineNames().filter(isAskedFor)]);
   for (const { isSystem, type, pods } of rows)
     for (const { spec } of pods) {
-      const isAside = type === 'band' && (isSystem || focus.guided?.isInLab === true);
+      const isAside = type === 'band' && (isSystem || !includes(focus, 'addOns'));
       const isOnlyCounted = isAside && state.machine(spec.nodeName ?? '')?.role === 'control-plane';
       if (spec.nodeName && !isOnlyCounted) wanted.add(spec.nodeName);
     }
@@ -61,10 +62,11 @@ const ARRIVING_MS = 5_000;
 
 /** The columns that the reader has seen stay, and stay open, until the reader opens another or the workloads change. */
 export function steadyColumns(
-  { state, focus: { columns: seen } }: Sheet,
+  { state, focus }: Sheet,
   rows: readonly Row[],
   { needed, chosen, important }: Candidates,
 ): SeenColumns {
+  const seen = focus.memory?.columns;
   const own = rows.filter(hasPods);
   const workloads = own
     .map(({ id }) => id)

@@ -9,8 +9,9 @@ import { type ClusterState, objectsOf } from '../../../model/state/cluster-state
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { BAD, FAINT, WARN } from '../../kit/colours.ts';
-import { type Focus, Roles, type SeenColumns } from '../../kit/focus.ts';
+import { type Memory, Roles, type SeenColumns } from '../../kit/focus.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes, roomAround } from '../../kit/staging.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { AGENTS, type Parts } from '../parts.ts';
 import type { Tiling } from '../tiling.ts';
@@ -49,14 +50,14 @@ export interface Contents {
   readonly roles: Roles;
   readonly waits: Waits;
   readonly rows: readonly ShownRow[];
-  /** The number of rows that the type and the columns are sized for. In free play, only workloads count. */
+  /** The number of rows that the type and the columns are sized for. On a steady map, only workloads count. */
   readonly plannedRows: number;
   /** The folded row of the system's pods, which is a button on the shelf. */
   readonly system?: ShownRow;
   readonly order: readonly string[];
   readonly rowIds: readonly string[];
   readonly arrivals: readonly string[];
-  readonly homes?: Focus['homes'];
+  readonly homes?: Memory['homes'];
   readonly nodes: readonly string[];
   readonly seen?: SeenColumns;
   readonly registered: RegisteredNodes;
@@ -131,7 +132,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const { parts, shows = () => true } = wanted;
   const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
-  const unordered = byArrival(rowsOf(sheet, shows), focus.arrivals);
+  const unordered = byArrival(rowsOf(sheet, shows), focus.memory?.arrivals);
   const allCalls = parts.has('calls') ? callsAmong(sheet, unordered) : [];
   const calls = allCalls.filter(({ service }) => state.object(service));
   const lasting = (parts.has('calls') ? calls : callsAmong(sheet, unordered)).filter(({ isLasting }) => isLasting);
@@ -167,7 +168,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     const isOwn = ({ id, key }: Bar): boolean => id === key;
     // The API server keeps the record of a route while the users pass through it.
     const isKept = (one: Entrance): boolean =>
-      !way?.entrances.includes(one) || (focus.isFreePlay === true && parts.has('apiserver') && one.key !== one.service);
+      !way?.entrances.includes(one) ||
+      (roomAround(focus).isSteady === true && parts.has('apiserver') && one.key !== one.service);
     const ownEntrances = entrances.filter(
       (one) => isKept(one) && bars.some((bar) => isOwn(bar) && bar.key === one.service),
     );
@@ -178,7 +180,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       notes: parts.has('causes') ? notesOf(sheet, row, allCalls) : [],
       aside: asides.get(row),
       // A lesson that shows CoreDNS is not about its permissions and its priority.
-      chips: row.isSystem && focus.isNarrowed ? [] : chipsOf(state, wanted, row, others, ownEntrances),
+      chips: row.isSystem && !includes(focus, 'context') ? [] : chipsOf(state, wanted, row, others, ownEntrances),
       isSelected: selectedRows.includes(row),
       isNamed,
       stepsBack: litRows.some(({ isSystem }) => !isSystem) && !litRows.includes(row) && !hasFault,
@@ -192,7 +194,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const chosen = [...selected, sheet.subject ?? ''];
   const important = (): string[] => importantNodes(state, needed, chosen, [...entries, ...named, ...firstPods]);
   const seen =
-    focus.isFreePlay && wanted.nodes === undefined
+    roomAround(focus).isSteady && wanted.nodes === undefined
       ? steadyColumns(sheet, rows, { needed, chosen: chosen.map((key) => nodeOf(state, key)), important })
       : undefined;
   const drawnRows = shownRows.filter((row) => row !== system && hasSomethingToShow(row, parts));
@@ -203,12 +205,12 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     roles: new Roles(focus),
     waits,
     rows: drawnRows,
-    plannedRows: (focus.isFreePlay ? all.filter((row) => hasPods(row) && !row.isSystem) : drawnRows).length,
+    plannedRows: (roomAround(focus).isSteady ? all.filter((row) => hasPods(row) && !row.isSystem) : drawnRows).length,
     system,
-    order: settledOrder(all, state.now, focus.order),
+    order: settledOrder(all, state.now, focus.memory?.order),
     rowIds: all.map(({ id }) => id),
     arrivals: unordered.map(({ id }) => id),
-    homes: focus.isFreePlay ? homesIn(all) : undefined,
+    homes: roomAround(focus).isSteady ? homesIn(all) : undefined,
     nodes: seen?.nodes ?? needed,
     seen,
     registered,

@@ -11,6 +11,7 @@ import type { UsersView } from '../../../model/views/users.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { fewOf } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { secretsIn } from '../../kit/staging.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
@@ -125,7 +126,7 @@ export function spelledOut(
   const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
   const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
   const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
-  const freshFrom = Math.max(sheet.state.now - FRESH_MS, sheet.focus.commandsFrom ?? 0);
+  const freshFrom = Math.max(sheet.state.now - FRESH_MS, secretsIn(sheet.focus).before ?? 0);
   const ipOf = ({ address }: { readonly address: string }): string => address.slice(0, address.lastIndexOf(':'));
   const now = endpoints.map(ipOf);
   const then = (tree.changedAt ?? -Infinity) > freshFrom ? before.map(ipOf) : now;

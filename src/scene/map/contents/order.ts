@@ -9,6 +9,7 @@ import { awaitsSender, calledService } from '../../../model/traffic/requests.ts'
 import { virtualTime } from '../../kit/api-time.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { hasService, type Row, rowWith } from './rows.ts';
 
 export interface Call {
@@ -78,11 +79,12 @@ export function makesCall({ state, apps }: Sheet, pod: Pod, { service, isOnlyDec
  * Callers come before those that they call, and the rows of one Service are neighbours. Rows that the reader has already
  * seen keep their order even if that breaks these rules.
  */
-export function inOrder(rows: readonly Row[], calls: readonly Call[], { order: seen = [], isFreePlay }: Focus): Row[] {
+export function inOrder(rows: readonly Row[], calls: readonly Call[], focus: Focus): Row[] {
+  const seen = focus.memory?.order ?? [];
   const wanted = callersFirst(rows, calls);
   const byId = new Map(rows.map((row) => [row.id, row]));
   const order = seen.flatMap((id) => byId.get(id) ?? []);
-  const known = isFreePlay ? [...order] : [];
+  const known = roomAround(focus).isSteady ? [...order] : [];
   for (const [i, row] of wanted.entries()) {
     if (order.includes(row)) continue;
     const place = known.length > 0 ? placeOfNew(row, order, known, calls) : order.indexOf(wanted[i - 1] as Row) + 1;

@@ -10,6 +10,7 @@ import { type App, type Apps, byAge, selects } from '../../kit/apps.ts';
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 
 const ROW_TYPES = {
   owner: { hasPods: true, hasHeading: true },
@@ -70,7 +71,7 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
   });
   const matched = new Set(rows.flatMap((row) => row.services));
   const strays = services.filter((service) => !matched.has(service));
-  const homes = (focus.isFreePlay && focus.homes) || {};
+  const homes = (roomAround(focus).isSteady && focus.memory?.homes) || {};
   const withStrays = rows.map((row) => {
     const own = strays.filter(
       ({ metadata, spec }) => !spec.externalName && homes[metadata.uid ?? '']?.includes(row.id),
@@ -82,7 +83,7 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
   return [...withStrays.filter(({ object }) => shows(keyIn(object))), ...alone];
 }
 
-/** For `Focus.homes` of the next scene. */
+/** For `Memory.homes` of the next scene. */
 export function homesIn(rows: readonly Row[]): Record<string, string[]> {
   const homes: Record<string, string[]> = {};
   for (const { id, services } of rows.filter(hasPods))

@@ -6,6 +6,7 @@ import type { IconName } from '../../kit/drawing/icons.ts';
 import { centre, point, type Rect, right } from '../../kit/geometry.ts';
 import { icon, shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
 import { agentRow, type PlacedAgent } from '../layout/agents.ts';
@@ -36,7 +37,7 @@ export function addAgents(map: MapDrawing): void {
 function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] {
   const { sheet, contents, layout } = map;
   if (node === undefined || !sheet.state.machine(node)) return [];
-  const { selection, isFreePlay } = sheet.focus;
+  const { selection } = sheet.focus;
   const agents = contents.agents.map((id) => {
     const address = `${id}@${node}`;
     const hasSwitch = id !== 'cni' && sheet.isAskedFor(`switch/${address}`);
@@ -44,7 +45,11 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] 
     const isSubject = hasSwitch || isSelected || ['acting', 'down'].includes(agentMode(map, id, node));
     return { id, name: NAMES[id] ?? id, isSubject, hasSwitch };
   });
-  return agentRow(agents, { ...area, y: layout.agents.y + layout.agents.rowY, height: PART }, isFreePlay === true);
+  return agentRow(
+    agents,
+    { ...area, y: layout.agents.y + layout.agents.rowY, height: PART },
+    roomAround(sheet.focus).isSteady === true,
+  );
 }
 
 export const agentAreas = (map: MapDrawing, column: PlacedColumn): Map<string, Rect> =>

@@ -2,11 +2,11 @@
 
 import { BAD, BAD_SURFACE, INVERSE } from '../../kit/colours.ts';
 import { wrap } from '../../kit/drawing/measure.ts';
-import { listsFindings } from '../../kit/focus.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, disc, glyph } from '../../kit/sheet/marks.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
+import { listsFindings } from '../../kit/staging.ts';
 import { type Alert, alertsOf } from '../contents/alerts.ts';
 import { GAP, LINE, RECORD, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';

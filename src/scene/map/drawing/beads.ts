@@ -5,6 +5,7 @@ import type { PastRequest } from '../../../model/pictures/past.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { BAD, BRAND } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
+import { isRecorded } from '../../kit/staging.ts';
 import { firstNodeOf } from '../contents/failures.ts';
 import type { PlacedBar } from '../layout/rows.ts';
 import type { CallTracks } from './calls.ts';
@@ -26,7 +27,7 @@ export function addBeads(map: MapDrawing, ways: readonly WayIn[], calls: CallTra
     const colour = request.end === 'answered' ? (map.places.get(request.pod ?? '')?.row.colour ?? BRAND) : BAD;
     sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points, colour, radius: 8 });
   }
-  if (sheet.focus.isLive && !sheet.focus.figure) addHeartbeats(map);
+  if (sheet.focus.isLive && !isRecorded(sheet.focus)) addHeartbeats(map);
 }
 
 /** From a place on a Service's pipe to the pod that was to answer. Without a drop, the request ends on the pipe. */

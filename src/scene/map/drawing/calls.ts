@@ -5,6 +5,7 @@ import { traitsOf } from '../../../model/objects/kinds.ts';
 import { SOFT } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { isOff } from '../contents/columns.ts';
 import { makesCall } from '../contents/order.ts';
 import type { Cell, Item } from '../layout/cells.ts';
@@ -31,7 +32,7 @@ export function addCalls(map: MapDrawing): CallTracks {
     const { row, bar } = bars.find((one) => one.bar.id === service) ?? {};
     if (from === undefined || row === undefined || bar === undefined || !isDrawn(map, row, bar)) continue;
     // On a phone, a call has to pass behind the headings of the rows.
-    const isCrossed = layout.side === 'none' && row.heading !== undefined && sheet.focus.figure === undefined;
+    const isCrossed = layout.side === 'none' && row.heading !== undefined && !roomAround(sheet.focus).isCompact;
     const isNext =
       layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
     const isInFocus =
@@ -60,7 +61,7 @@ export function addCalls(map: MapDrawing): CallTracks {
       );
     }
   }
-  if (sheet.focus.isFreePlay) for (const row of layout.rows) addComingCalls(map, row);
+  if (roomAround(sheet.focus).isSteady) for (const row of layout.rows) addComingCalls(map, row);
   return tracks;
 }
 

@@ -6,6 +6,7 @@ import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geomet
 import { shifted } from '../../kit/sheet/marks.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
+import { includes } from '../../kit/staging.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf, namesOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
@@ -66,7 +67,7 @@ export function addCaptions(
       );
   }
   const areNameless = !row.isThin && items.every(({ caption, isCount }) => !caption && !isCount);
-  if (!isSummed && areNameless && summary && map.sheet.focus.isFreePlay)
+  if (!isSummed && areNameless && summary && includes(map.sheet.focus, 'smallPrint'))
     addNames(map, `word/${row.id}/${column.id}`, items, summary);
   if (!isSummed) return;
   const isBelow = items.every(({ area }) => bottom(area) <= summary.y);

@@ -8,6 +8,7 @@ import type { Box } from '../../kit/scene.ts';
 import { around, box, type Drawing, shifted } from '../../kit/sheet/marks.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { isFar } from '../../kit/staging.ts';
 import { type ChainList, INDENT, listsIn } from '../layout/chain.ts';
 import { LINE, TARGET } from '../measures.ts';
 import { clearOfText, textsOn } from './clear-of-text.ts';
@@ -24,7 +25,7 @@ export function addChain(map: MapDrawing, corner: Rect, strip: ChainList | undef
   if (chain === undefined || !(strip || (contents.parts.has('chain') && layout.plane))) return;
   const list = strip ?? listsIn(chain.links, corner)[0];
   // Nobody in a room can point at a number to learn what it stands for.
-  if (list === undefined && sheet.focus.guided?.isPresented) return;
+  if (list === undefined && isFar(sheet.focus)) return;
   // Below a narrow map lies the control plane, which scrolls. The stage is then moved to the strip instead.
   const isPinned = strip !== undefined && (layout.plane === undefined || layout.side === 'plane');
   const options = { isPinned, isActive: strip !== undefined && !isPinned };

@@ -7,6 +7,7 @@ import { BAD, CANVAS, FAINT, INK, mix, SOFT, SURFACE, WARN } from '../../kit/col
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { includes } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { Contents } from '../contents/index.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
@@ -68,7 +69,9 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
   const line = inset(afterTab, isInline ? 10 : 0, 0);
   const hasAllRecords = layout.side === 'plane' && heading.records !== undefined;
-  const hasOwners = isInline ? layout.plane && sheet.focus.isFreePlay : layout.side === 'plane' && !row.isThin;
+  const hasOwners = isInline
+    ? layout.plane && includes(sheet.focus, 'smallPrint')
+    : layout.side === 'plane' && !row.isThin;
   const owners = hasOwners ? ownersOf(sheet, { ...row, chips: row.related }) : [];
   const free = linesBesideRecords(map, row, heading, line, hasAllRecords, owners);
   const words = wordsOf(map, row, hasAllRecords, free.status.width);

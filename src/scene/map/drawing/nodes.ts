@@ -122,8 +122,8 @@ export function addPlug({ sheet, contents, drawn }: MapSheet, machine: string, p
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
   const control: BoxOptions = { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } };
   const area = rect(right(plate) - 46, plate.y, 46, plate.height);
-  // A lesson's plug is an act like any other there: it counts as tried, and beside a task it types its command.
-  const isOfLesson = sheet.focus.guided?.isBesideTask === true || !contents.parts.has('causes');
+  // A lesson's plug is an act like any other there: it counts as tried, and it types its command where the reader types.
+  const isOfLesson = sheet.focus.staging?.controls?.areTyped === true || !contents.parts.has('causes');
   addNodePlug(sheet, machine, plate, { area, glides: true, isPinned: true, ...(works && !isOfLesson && control) });
   return true;
 }

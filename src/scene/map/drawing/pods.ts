@@ -16,6 +16,7 @@ import { cross } from '../../kit/sheet/shapes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { TEXT as KIT } from '../../kit/sheet/text.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { allowsAll, isRecorded } from '../../kit/staging.ts';
 import { podLabel } from '../../kit/status.ts';
 import { type LocalVolume, localVolumeOf } from '../contents/chips.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
@@ -144,9 +145,9 @@ function cornerBadge({ area, pods, isCount }: Item, wait: Wait | undefined): Dra
 
 /** A figure or a lesson's stop that leaves out the API server has no more in it than its author has seen. */
 function showsRestarts({ sheet: { focus }, contents }: MapSheet): boolean {
-  const isFreePlay = focus.figure === undefined && (focus.guided?.touch.includes('*') ?? true);
+  const isOpenEnded = !isRecorded(focus) && allowsAll(focus);
   const isAskedFor = contents.parts.has('status') || contents.plane !== undefined;
-  return isFreePlay || isAskedFor || focus.guided?.leftBySlides !== undefined;
+  return isOpenEnded || isAskedFor || focus.memory?.baseline !== undefined;
 }
 
 /** A pod that has just been given its node flies there from its record. */

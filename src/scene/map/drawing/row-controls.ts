@@ -4,6 +4,7 @@ import { BAD, BRAND, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
 import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
+import { isRecorded } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
@@ -84,7 +85,7 @@ export function addBand({ sheet, layout }: MapDrawing, row: PlacedRow, line: Rec
     label: folded ? TEXT.unfold(title, SHARED.pods(pods.length)) : TEXT.fold(title),
     aliases: row.isSystem ? ['lists/system'] : [`Namespace//${row.namespace}`],
     pods: elsewhere.map(({ key }) => key),
-    action: sheet.focus.figure ? undefined : { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
+    action: isRecorded(sheet.focus) ? undefined : { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
   });
 }
 

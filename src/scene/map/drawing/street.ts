@@ -11,6 +11,7 @@ import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { addBrowser, addPage, type Shopfront, verdict } from '../../kit/sheet/shopfront.ts';
 import { street } from '../../kit/sheet/street.ts';
 import { BODY, HUGE, SMALL, type TextOptions, TITLE } from '../../kit/sheet/type.ts';
+import { includes } from '../../kit/staging.ts';
 import { SHOP_WIDTH, STREET, WIDE_STREET } from '../layout/top.ts';
 import { TEXT } from '../text.ts';
 import type { MapDrawing } from './shared.ts';
@@ -26,21 +27,22 @@ interface Arrangement {
 
 export function addStreet(map: MapDrawing, area: Rect, front: Shopfront | undefined, options: BoxOptions): void {
   const { sheet, layout } = map;
-  const { guided, figure } = sheet.focus;
+  const hasShop = includes(sheet.focus, 'shop');
   const { shop, people, scale, words, style, hasScenery } = arranged(
     area,
     layout.top.exit.x,
     layout.top.rule !== undefined,
   );
-  const isEndless = sheet.choice('street') === 'endless' || guided?.isBesideTask;
+  const isEndless = sheet.choice('street') === 'endless' || hasShop;
   const said = front && verdict(words, front, style);
-  if (hasScenery && !figure) sheet.backdrop('street', street(area, front?.pleased ?? 50, isEndless, said), { area });
+  if (hasScenery && includes(sheet.focus, 'ornament'))
+    sheet.backdrop('street', street(area, front?.pleased ?? 50, isEndless, said), { area });
   if (area.height <= STREET.low) addPage(sheet, shop, front?.shown);
   else addBrowser(sheet, shop, front?.shown);
   const crowd = customers(people, front?.pleased ?? 100, scale);
   sheet.add('users', faded(crowd, front?.isOutdated === true), { ...options, area: boundsOf(crowd) });
   sheet.add('users/verdict', said, { aliases: ['users'] });
-  if (front && guided?.isBesideTask && hasScenery && area.width >= WIDE_STREET)
+  if (front && hasShop && hasScenery && area.width >= WIDE_STREET)
     addVoice(sheet, shifted(people, 0, -36 * scale), front);
 }
 

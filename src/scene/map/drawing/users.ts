@@ -123,7 +123,7 @@ export function usersNotes({ sheet, contents }: MapSheet, front: Shopfront | und
   const { users, failures } = contents;
   const percent = front?.pleased ?? 100;
   const isBad = percent < 100;
-  const { failed: lost, waiting } = users ? lossesOf(users, sheet.focus.guided?.leftBySlides?.unserved) : NO_LOSSES;
+  const { failed: lost, waiting } = users ? lossesOf(users, sheet.focus.memory?.baseline?.unserved) : NO_LOSSES;
   const hasRecovered = lost + waiting > 0 && !isBad;
   const share = TEXT.users.served(percent);
   const isKeptWaiting = waiting > 0 || (users?.spec.waits && users.total.sent === 0);

@@ -4,6 +4,7 @@ import { groupBy } from '../../../model/lists.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
@@ -65,7 +66,7 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
     if (size === undefined || !open.includes(column)) return inCounts();
     const ruleX = given.isIndented ? column.ruleX : undefined;
     const usually = { column, ...tiled(id, own, row, room, size, ruleX) };
-    if (!sheet.focus.isFreePlay) return usually;
+    if (!roomAround(sheet.focus).isSteady) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
     const hasNames = row.isThin || usually.items.every(({ caption }) => caption);

@@ -1,13 +1,14 @@
 /**
  * Where everything on the map stands, in the units of its sheet. It follows the room, the parts and the cluster's
  * structure. Only a related object in trouble, or a dead node at which users enter, takes room because of its status.
- * In free play, the columns' left, right and upper edges follow only the window, the parts, the nodes and the workloads.
+ * On a steady map, the columns' left, right and upper edges follow only the window, the parts, the nodes and the workloads.
  */
 
 import { groupBy } from '../../../model/lists.ts';
 import { FAINT } from '../../kit/colours.ts';
 import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
@@ -60,7 +61,7 @@ const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, alone: 700 }
 const PLANE = { least: 380, most: 560 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
-const BELOW_PLATES = { usual: 20, inFreePlay: 10 };
+const BELOW_PLATES = { usual: 20, steady: 10 };
 /** Below this height, everything above and below the rows is as low as it can be. */
 const LOW_SHEET = 640;
 const HIGH_FOR_ONE_ROW = 340;
@@ -74,8 +75,8 @@ const RULE_X = { wide: 70, narrow: 48, crowded: 20 };
 export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const { parts, plane, tiling, pooling } = contents;
   const plateHeight = pooling === 'all' ? 0 : PLATE;
-  const { isFreePlay } = sheet.focus;
-  const height = (isFreePlay && fit.fullHeight) || sheet.height;
+  const { isSteady } = roomAround(sheet.focus);
+  const height = (isSteady && fit.fullHeight) || sheet.height;
   const taken = height - sheet.height;
   const isLow = !fit.isSnug && height < leastRoomyHeight(sheet, contents);
   const margin = sheet.width > 1300 ? 24 : 12;
@@ -89,15 +90,15 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const hasRoomForDots = widthFor(contents.nodes.length) >= COLUMN.withDots;
   // Without a line below them, the pods' words need the room of the nodes' rules, unless the reader has asked for those.
   const isCrowded =
-    isFreePlay === true &&
+    isSteady === true &&
     sheet.choice('layers') === undefined &&
     height < ROOMY.lowMachinery + contents.plannedRows * ROOMY.row;
   const hasRuleDots = !isCrowded && (needsRuleDots(contents) || (parts.has('rule-dots') && hasRoomForDots));
   const entry = entryBesideNodes(sheet, contents, hasRuleDots);
   const annexWidth = entry !== undefined && isBeside && plane?.machines.includes(entry) ? ANNEX : 0;
   const nodes = entry === undefined || annexWidth > 0 ? contents.nodes : [entry, ...contents.nodes];
-  // Users come and go, so in free play their entrance takes its room from the control plane.
-  const yielded = isFreePlay && wholeSide.width - annexWidth >= PLANE.least ? annexWidth : 0;
+  // Users come and go, so on a steady map their entrance takes its room from the control plane.
+  const yielded = isSteady && wholeSide.width - annexWidth >= PLANE.least ? annexWidth : 0;
   const side = narrowed(wholeSide, yielded);
   const across = rect(start + annexWidth - yielded, 0, end - start - annexWidth + yielded, 0);
   const most = columnsIn(across.width, gap);
@@ -130,14 +131,14 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
-  const lastMargin = isFreePlay ? BELOW_PLATES.inFreePlay : BELOW_PLATES.usual;
+  const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
   const below =
     planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + lastMargin;
 
   const rowsRoom = { side, span, fit };
   const aboveFoot = height - below - plateHeight - footAt(isLow);
-  // In free play the top takes none of it, because the rows' height changes with their status.
-  const spare = isFreePlay ? 0 : aboveFoot - rowsHeight(sheet, contents, rowsRoom);
+  // On a steady map the top takes none of it, because the rows' height changes with their status.
+  const spare = isSteady ? 0 : aboveFoot - rowsHeight(sheet, contents, rowsRoom);
   const topHeight = topHeightOf(sheet, contents, { isLow, spare, isSnug: fit.isSnug });
   const trayTop = Math.max(topHeight.height, isBeside && plane ? heightAbove(sheet, plane, side.width, isLow) : 0);
   const top = trayTop + GAP;
@@ -162,7 +163,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
       ? place({ id: `node/${entry}`, nodes: [entry], node: entry }, annexArea)
       : undefined;
   // The plates stay in sight while the map scrolls. If the nodes have room to spare, the agents rise with them.
-  const hidden = isFreePlay ? Math.max(0, plateY + plateHeight - sheet.height) : 0;
+  const hidden = isSteady ? Math.max(0, plateY + plateHeight - sheet.height) : 0;
   const placedAgents = { ...agents, y: plateY - agents.height - (hidden <= foot - nodesFoot ? hidden : 0) };
   const capacity = { ...span, y: placedAgents.y - metersHeight, height: metersHeight };
   const frame = rect(side.x, trayTop, side.width, plateY + plateHeight - trayTop);
@@ -195,10 +196,10 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   };
 }
 
-/** In free play, the machinery gets low before the pods lose the line for their words. */
+/** On a steady map, the machinery gets low before the pods lose the line for their words. */
 function leastRoomyHeight({ focus }: Sheet, { plannedRows }: Contents): number {
   const forList = LOW_SHEET + LIST_LINE * Math.max(0, plannedRows - MOST_ROOMY);
-  return focus.isFreePlay ? Math.max(forList, ROOMY.machinery + plannedRows * ROOMY.row) : forList;
+  return roomAround(focus).isSteady ? Math.max(forList, ROOMY.machinery + plannedRows * ROOMY.row) : forList;
 }
 
 const narrowed = (side: Side, by: number): Side => ({
@@ -240,7 +241,7 @@ function sideOf(sheet: Sheet, contents: Contents, fit: Fit, x: number, gap: numb
   const foldsNodes = count > columnsIn(width - 2 * x - own - gap, gap) && count <= columnsIn(width - 2 * x - 4, gap);
   // On a slide, a single row would leave the room below its heading empty.
   const isAlone = isWide && !fit.isSnug && rows.length === 1 && !parts.has('users') && sheet.height >= HIGH_FOR_ONE_ROW;
-  const givesWay = isAlone || (sheet.focus.figure !== undefined && pooling === undefined && foldsNodes);
+  const givesWay = isAlone || (roomAround(sheet.focus).isCompact === true && pooling === undefined && foldsNodes);
   const hasGutter = !plane && parts.has('workloads') && (isWide || left >= own + 40) && !givesWay;
   return hasGutter
     ? { kind: 'gutter', x, width: own, inner: rect(x, 0, own - GAP, 0) }

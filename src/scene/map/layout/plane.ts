@@ -2,6 +2,7 @@
 
 import { bottom, centre, columns, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 import type { Member, Plane } from '../contents/plane.ts';
 import { GAP, LINE, PART, PLATE, type Placed, RECORD_PITCH, SWITCH, TARGET, widthOf } from '../measures.ts';
 
@@ -188,7 +189,7 @@ function above(
     return { ...member, area, name, hasIcon: true, wire: down(end - ICON / 2, bottom(area)) };
   };
   const outside = plane.outside.filter(
-    ({ id, mode }) => !isLow || sheet.focus.isFreePlay || mode === 'down' || id === 'add',
+    ({ id, mode }) => !isLow || roomAround(sheet.focus).isSteady || mode === 'down' || id === 'add',
   );
   const hasOwnLine = second !== undefined || outside.length > 1;
   if (you) {

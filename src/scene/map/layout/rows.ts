@@ -3,6 +3,7 @@
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { bottom, clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { Bar } from '../contents/bars.ts';
 import type { Chip } from '../contents/chips.ts';
@@ -26,7 +27,7 @@ export interface Fit {
   readonly isSnug: boolean;
   /** The height of nodes without any row. */
   readonly leastEmpty: number;
-  /** The sheet's height without a panel or a list of steps at its foot. In free play, the layout is made for this. */
+  /** The sheet's height without a panel or a list of steps at its foot. A steady layout is made for this. */
   readonly fullHeight?: number;
 }
 
@@ -69,7 +70,7 @@ export interface RowsRoom {
 }
 
 /** The height of the strip for a row's pods. */
-const CELLS = { thinnest: 36, thin: 56, least: 52, usual: 112, most: 214, mostInFreePlay: 170, withWords: 84 };
+const CELLS = { thinnest: 36, thin: 56, least: 52, usual: 112, most: 214, mostIfSteady: 170, withWords: 84 };
 const TITLE = 30;
 /** A Service without pods says below its pipe why it has none. */
 const WHY = LINE + 4;
@@ -99,7 +100,7 @@ export function placeRows(
   const at = (cells: number, form: Form): PlacedRow[] => stacked(sheet, contents, room, top, cells, form);
   if (room.fit.isSnug) return at(contents.rows.length > 1 ? CELLS.usual : CELLS.usual + 36, 'whole');
   const count = Math.max(1, contents.rows.filter(hasPods).length);
-  const most = sheet.focus.isFreePlay ? CELLS.mostInFreePlay : CELLS.most;
+  const most = roomAround(sheet.focus).isSteady ? CELLS.mostIfSteady : CELLS.most;
   const spareWith = (rows: readonly PlacedRow[]): number => Math.floor(top + free - endOf(rows, top));
   const lowered = (cells: number, least: number, form: Form): PlacedRow[] => {
     const rows = at(cells, form);
@@ -258,8 +259,8 @@ function heightWithoutPods(
   isAbove: boolean,
 ): number {
   if (type === 'service') return parts.has('causes') ? WHY : 4;
-  // A lab's map is too low for a second line with the counts of a folded band.
-  return isAbove && (!folded || focus.guided?.isInLab) ? 0 : RECORD;
+  // A map that folds its add-ons is too low for a second line with the counts of a folded band.
+  return isAbove && (!folded || !includes(focus, 'addOns')) ? 0 : RECORD;
 }
 
 const endOfLine = (line: Rect, width: number): Rect =>

@@ -3,6 +3,7 @@
 import { ANY_NODE } from '../../../model/views/users.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { type Chip, entranceChip, silent } from '../contents/chips.ts';
 import type { Contents, Remark } from '../contents/index.ts';
 import { hasPods } from '../contents/rows.ts';
@@ -71,7 +72,7 @@ export function topHeightOf(
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
   const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
   const rule = parts.has('rules')
-    ? RULE.height + moreLines + topMargin(isLow) + (way && (!isLow || sheet.focus.isFreePlay) ? LANE : 14)
+    ? RULE.height + moreLines + topMargin(isLow) + (way && (!isLow || roomAround(sheet.focus).isSteady) ? LANE : 14)
     : 0;
   const hasAlerts = parts.has('causes') && contents.pooling !== 'all';
   const corner = hasAlerts ? Math.max(topMargin(isLow), readings + 6) + RECORD + 14 : readings + GAP;

@@ -11,6 +11,7 @@ import { disc } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { fittest } from '../../kit/sheet/subjects.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { includes } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Contents } from '../contents/index.ts';
@@ -74,7 +75,7 @@ function addPlugNote({ sheet, contents, layout, places }: MapDrawing): void {
 }
 
 function addVacancies({ sheet, contents, layout, places }: MapDrawing): void {
-  if (contents.agents.length > 0 || !(isGrowing(sheet) || sheet.focus.guided?.isBesideTask)) return;
+  if (contents.agents.length > 0 || !(isGrowing(sheet) || includes(sheet.focus, 'aids'))) return;
   const cells = layout.rows.findLast(({ cells: { height } }) => height > 40)?.cells;
   if (cells === undefined && layout.rows.length > 0) return;
   const hasWaiting = layout.rows.some(({ shown }) => shown.some(({ node }) => node === undefined));

@@ -9,6 +9,7 @@ import { MAP_DETAILS } from '../../../model/shown-parts.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { includes, isFar } from '../../kit/staging.ts';
 import type { Wanted } from '../contents/index.ts';
 import { COMPONENT_PARTS, type Part, type Parts } from '../parts.ts';
 
@@ -21,7 +22,7 @@ export const isGrowing = (sheet: Sheet): boolean => namesIn(sheet)?.includes('gr
 
 export function lessonParts(sheet: Sheet): Set<Part> {
   const { state, focus } = sheet;
-  const { points = [], step, guided } = focus;
+  const { points = [], step } = focus;
   const acting = (points.length > 0 ? points : (step?.actors ?? [])).map(partOf);
   const only = isGrowing(sheet) ? grown(sheet, acting) : namesIn(sheet)?.map(partOf);
   const isAskedFor = (name: string): boolean => only?.includes(name) === true || acting.includes(name);
@@ -38,7 +39,7 @@ export function lessonParts(sheet: Sheet): Set<Part> {
   );
   const hasPlane = parts.has('apiserver');
   // In free play, several apps can only be told apart by their names.
-  const isFree = focus.hasControls === true && !guided;
+  const isFree = focus.hasControls === true && includes(focus, 'extras');
   const namesAll = isAskedFor('objects') || (isFree && sheet.apps.all.filter(({ isSystem }) => !isSystem).length > 1);
   add((only?.includes('users') ?? true) && mainUsers(state.users)?.isAsking, 'users', 'street');
   add(namesAll || isAskedFor('workloads'), 'workloads');
@@ -47,9 +48,9 @@ export function lessonParts(sheet: Sheet): Set<Part> {
   add(isAskedFor('objects') && !hasPlane, 'objects', 'all-objects');
   for (const detail of MAP_DETAILS) add(only?.includes(detail), detail);
   add(only?.includes('cloud'), 'absent');
-  add(guided?.isBesideTask, 'steppers');
+  add(includes(focus, 'aids'), 'steppers');
   // Nobody copies a whole name from a slide.
-  add(!hasPlane && !guided?.isPresented, 'full-names');
+  add(!hasPlane && !isFar(focus), 'full-names');
   // Where the plug is the one thing to try, a click on a pod must not delete it.
   add(parts.has('kubectl'), 'deleting');
   return parts;
@@ -79,7 +80,8 @@ export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   const theirs = new Set(addOns.map(({ object }) => object.metadata.namespace).filter((name) => name !== 'default'));
   const isOfGateway = (key: string): boolean => state.object(key)?.metadata.ownerReferences?.[0]?.kind === 'Gateway';
   // A row looks up its settings by name, which also finds those that a lesson has left out.
-  const isListed = (key: string): boolean => !focus.isNarrowed || state.keysOfKind(splitKey(key).kind).includes(key);
+  const isListed = (key: string): boolean =>
+    includes(focus, 'context') || state.keysOfKind(splitKey(key).kind).includes(key);
   const shows = (key: string): boolean =>
     isListed(key) &&
     !isSystemKey(key) &&

@@ -2,6 +2,7 @@
 
 import type { Size } from '../../kit/geometry.ts';
 import { type Picture, type Sheet, WIDE } from '../../kit/sheet/sheet.ts';
+import { includes, roomAround } from '../../kit/staging.ts';
 import { contentsOf } from '../contents/index.ts';
 import { drawMap } from '../draw.ts';
 import { scaleFor, typeSizesFor } from '../scale.ts';
@@ -48,13 +49,13 @@ function draw(sheet: Sheet): void {
     : wantedIn(sheet, parts);
   const contents = withRunButton(sheet, contentsOf(sheet, wanted));
   // In a figure, the sheet has no height of its own.
-  const isSnug = sheet.focus.figure !== undefined;
+  const isSnug = roomAround(sheet.focus).isCompact === true;
   const map = drawMap(sheet, contents, { isSnug, leastEmpty: own ? STATIC_PODS_HEIGHT : 60 });
   if (own) addStaticPods(map);
   else addHints(map);
   const hasPlane = contents.plane !== undefined;
   if (!hasPlane && contents.nodes.length === 0) sheet.lacks(PLAIN.noNodes);
   // A story holds the clock, so customers would go on smiling after a pulled plug.
-  if (!hasPlane && sheet.focus.hasControls && !sheet.focus.guided) sheet.speed = CUSTOMERS_SPEED;
+  if (!hasPlane && sheet.focus.hasControls && includes(sheet.focus, 'examples')) sheet.speed = CUSTOMERS_SPEED;
   describe(sheet, contents);
 }

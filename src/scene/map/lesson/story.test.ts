@@ -4,6 +4,7 @@ import { chainOn } from '../../../testing/map/claims.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, PHONE, Reader } from '../../../testing/pictures/reader.ts';
 import { textOf } from '../../../testing/scenes/flaws.ts';
+import { onSlide } from '../../../ui/lessons/guide/on-slide.ts';
 import { linksOf } from '../../kit/chain.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Scene } from '../../kit/scene.ts';
@@ -87,8 +88,8 @@ it('keeps the clock running in free play while it shows only pods and customers'
 });
 
 it('a slide shows that a stopped scheduler leaves pods without a node', () => {
-  const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true };
-  const { boxes } = new Reader(picture).example('scheduler').wait(3_000).scene(DESK, { guided });
+  const staging = onSlide();
+  const { boxes } = new Reader(picture).example('scheduler').wait(3_000).scene(DESK, { staging });
   expect(textOf(boxes)).toMatch(/no node/i);
 });
 

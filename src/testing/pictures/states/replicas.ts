@@ -1,5 +1,6 @@
 import operator from '../../../model/operator.yaml?raw';
 import { remove, scale } from '../../../scene/kit/sheet/acts.ts';
+import { illustration } from '../../../scene/kit/staging.ts';
 import type { States } from '../reader.ts';
 
 const changed = (text: string) => ({ act: 'apply', text }) as const;
@@ -141,7 +142,7 @@ export const STATES: States = {
       .until(/missing.*counts 2 1 too few/, { withinMs: 0 }),
   'a slide shows the gap while it plays': (reader) => {
     const { focus } = reader.example().press('more-pods').wait(500);
-    reader.focus = { guided: { touch: [], hasNote: false, isSilent: false, isPlaying: true } };
+    reader.focus = { staging: illustration([], { playback: 'stepped' }) };
     reader.until(/counts 3 1 too few/, { withinMs: 0 }).focus = focus;
   },
   'the crash is seen': (reader) =>

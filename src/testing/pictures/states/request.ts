@@ -17,7 +17,7 @@ const direct = (reader: Reader): Reader =>
 
 function withoutPast(reader: Reader): Reader {
   reader.wait(1_000).choose('requests', 'own');
-  reader.focus = { ...reader.focus, commandsFrom: reader.cluster.now };
+  reader.focus = { ...reader.focus, staging: { secrets: { before: reader.cluster.now } } };
   return reader;
 }
 

@@ -28,7 +28,7 @@ export type { Action } from './action.ts';
 export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60, 300, 1000] as const;
 
 const always = (): boolean => true;
-const isInDetour = ({ view }: Session): boolean => view.getState().guided?.leftBySlides !== undefined;
+const isInDetour = ({ view }: Session): boolean => view.getState().ledBy === 'detour';
 
 const TIME: readonly Action[] = [
   {

@@ -81,9 +81,9 @@ async function carryOut(session: Session, { acts, choices, command }: Attempt, r
   const done = acts.length > 0 && { command: command ?? '', actedAt: String(mirror.now) };
   view.setState({ choices: { ...view.getState().choices, ...choices, ...done } });
   // In a lesson the reader sees the command, and a task or a hand-in counts it as if it had been typed.
-  const isTyped = view.getState().guided && command !== undefined && acts.every(commandOf);
+  const isTyped = view.getState().ledBy && command !== undefined && acts.every(commandOf);
   if (isTyped) return run(session, command);
-  if (view.getState().guided) playUnlessPaused(session);
+  if (view.getState().ledBy) playUnlessPaused(session);
   const isExample = !hasOwnWork(session);
   for (const act of acts) {
     await attempt(session, act);

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import { allowsAll, secretsIn } from '../../../scene/kit/staging.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useGivesFocusBack } from '../../kit/use-gives-focus-back.ts';
 import { useMedia } from '../../kit/use-media.ts';
@@ -28,7 +29,7 @@ export function LabelsPanel({ selection, onDone }: LabelsPanelProps): ReactNode 
   const key = selection.type === 'object' ? selection.key : '';
   const object = useObject(key) as Pod | Service | undefined;
   const isSecret = useStore(diagnosisStore(useSession()), (state) => state.isSecret);
-  const isSilent = useView(({ guided }) => guided?.isSilent === true);
+  const isSilent = useView((view) => secretsIn(view).answer === true);
   if (object === undefined || isSecret || isSilent) return null;
   const hasSelector = object.kind === 'Service' && (object as Service).spec.type !== 'ExternalName';
   return (object.kind === 'Pod' || hasSelector) && <Panel key={key} id={key} object={object} onDone={onDone} />;
@@ -45,9 +46,7 @@ function Panel({ id, object, onDone }: PanelProps): ReactNode {
   const session = useSession();
   const element = useRef<HTMLFieldSetElement>(null);
   useGivesFocusBack(element);
-  const mayTouch = useView(
-    ({ guided }) => guided === undefined || guided.isPresented === true || guided.touch.includes('*'),
-  );
+  const mayTouch = useView((view) => view.ledBy === 'slide' || view.ledBy === 'detour' || allowsAll(view));
   const all = useChoices(useCallback((own: Session) => matchesOf(own, id), [id]));
   // On a phone or a slide, it would hide half of the picture together with the menu, so it opens in the menu's place.
   const isPresenting = useView(({ presenting }) => presenting);

@@ -1,6 +1,6 @@
 /** What the picture of an embed shows and offers, before Play and after it. */
 import { controlsOf, type Stop } from '../../../lessons/format/lesson.ts';
-import type { Guidance } from '../../../scene/kit/focus.ts';
+import { combined, illustration, type Staging } from '../../../scene/kit/staging.ts';
 
 const CONTROLS = ['plug/*', 'scale-up/*', 'scale-down/*', 'fault/*', 'repair/*'];
 
@@ -11,7 +11,14 @@ export const SCENARIO_LAYERS: Readonly<Partial<Record<string, string>>> = {
 
 export const isExercise = (stop: Stop | undefined): boolean => (stop?.goal ?? stop?.tasks) !== undefined;
 
-/** In an exercise, its author says which controls work. */
-export function guidanceAt(stop: Stop | undefined): Guidance {
-  return { touch: isExercise(stop) ? controlsOf(stop) : CONTROLS, hasNote: false, isSilent: false, isInFrame: true };
-}
+/** How an embed stages its views. In an exercise, its author says which controls work. */
+export const stagingAt = (stop: Stop | undefined): Staging =>
+  illustration(isExercise(stop) ? controlsOf(stop) : CONTROLS, {
+    parts: { street: false, absentUsers: false, steppers: true },
+    room: { distance: 'near' },
+    controls: { featured: [] },
+  });
+
+/** A lab begins with an empty cluster. On bare machines, bringing it up is the reader's task, and nobody is creating it. */
+export const labStaging = (isBare: boolean): Staging =>
+  combined(stagingAt(undefined), { parts: { creation: !isBare, addOns: isBare } });

@@ -7,8 +7,8 @@ import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
 import type { Files } from '../../../model/steps/steps.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { Replay } from '../../../replay/replay.ts';
-import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
+import { combined, type Staging } from '../../../scene/kit/staging.ts';
 
 export interface HandoutPage {
   readonly stop: Stop;
@@ -28,13 +28,17 @@ export async function drawSheets(
   show: (sheets: HandoutPage[], done: number) => void,
   signal: AbortSignal,
   size = SIZE,
-  also: Focus = {},
+  also?: Staging,
 ): Promise<void> {
   const sheets: HandoutPage[] = lesson.stops.map((stop) => ({ stop }));
   const replay = new Replay(openLine, signal);
   try {
     for await (const { index, stop, phase, view, focus, files, printed, value, done } of lessonSteps(replay, lesson)) {
-      const scene = await replay.scene(view ?? FIRST_VIEW, { ...focus, ...also, hasControls: false }, size);
+      const scene = await replay.scene(
+        view ?? FIRST_VIEW,
+        { ...focus, staging: combined(focus.staging, also), hasControls: false },
+        size,
+      );
       sheets[index] = { files, ...sheets[index], stop, printed, value, [phase]: scene };
       show([...sheets], done);
     }

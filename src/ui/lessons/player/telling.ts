@@ -157,8 +157,8 @@ export class Telling {
   }
 
   private tells(beat: Beat): boolean {
-    const { address, guided } = this.session.view.getState();
-    if (guided?.isBesideTask && address.startsWith('idea/') && UNDRAWN.includes(beat.fact.say)) return false;
+    const { address, ledBy } = this.session.view.getState();
+    if (ledBy === 'task' && address.startsWith('idea/') && UNDRAWN.includes(beat.fact.say)) return false;
     return isStepOfStop(beat, this.end, this.shown) && !isAside(this.session, beat);
   }
 

@@ -7,6 +7,7 @@ import { linksOf } from '../../../scene/kit/chain.ts';
 import type { Chain } from '../../../scene/kit/focus.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import type { Box, Scene, View } from '../../../scene/kit/scene.ts';
+import { illustration } from '../../../scene/kit/staging.ts';
 import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
 import { Flow } from '../../stage/Flow.tsx';
@@ -40,11 +41,17 @@ export default function FlowStage({ tour, room, onDrawn, ...controls }: FlowStag
       if (isCurrent || latest.scene === undefined) latest.scene = sceneAt(state, ...given);
       return latest.scene;
     };
-    const guided = { touch: [], hasNote: false, isSilent: false, isInFrame: true };
-    session.view.setState({ adapt: () => view, guided });
+    // The tour's view stages itself.
+    session.view.setState({ adapt: () => view, ledBy: 'frame', staging: illustration([]) });
     direct(session, { outlined: outlinedAt(state) });
     return () => {
-      session.view.setState({ adapt: undefined, guided: undefined, selection: null, contextMenu: null });
+      session.view.setState({
+        adapt: undefined,
+        ledBy: undefined,
+        staging: undefined,
+        selection: null,
+        contextMenu: null,
+      });
       direct(session, {});
     };
   }, [session, tour, state, latest]);

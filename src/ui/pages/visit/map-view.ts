@@ -2,6 +2,7 @@
 import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { Chain, Focus } from '../../../scene/kit/focus.ts';
 import type { View } from '../../../scene/kit/scene.ts';
+import { illustration } from '../../../scene/kit/staging.ts';
 import { mapScene } from '../../../scene/map/index.ts';
 import { addHints } from '../../../scene/map/lesson/hints.ts';
 import { typeSizesFor } from '../../../scene/map/scale.ts';
@@ -32,7 +33,10 @@ export function mapView({ step, story = [], detour }: Shown, chain?: Chain): Vie
       chain,
       choices,
       isLive: true,
-      guided: { touch: workersOf(state).map((one) => `plug/${one}`), hasNote: step === 'start', isSilent: false },
+      staging: illustration(
+        workersOf(state).map((one) => `plug/${one}`),
+        { parts: { hints: step === 'start' } },
+      ),
       step: isOnMap(step) ? { actors, parts: [], objects: [], messages: [] } : undefined,
     };
     const wanted = { parts, shows: (key: string): boolean => !isSystemKey(key) };

@@ -28,7 +28,7 @@ export const chainStore = perSession(
     for (const store of [session.story, session.direction, diagnosisStore(session)])
       store.subscribe(() => update(session));
     session.view.subscribe((now, before) => {
-      if (now.address !== before.address || now.guided !== before.guided) update(session);
+      if (now.address !== before.address || now.staging !== before.staging) update(session);
     });
     update(session);
   },
@@ -85,9 +85,9 @@ function chainNow(session: Session, opened: number | undefined): ChainState {
   const state = session.story.getState();
   const { story, told } = state;
   const { commandsFrom = 0, stop, only } = session.direction.getState();
-  const { address, guided } = session.view.getState();
+  const { address, staging, ledBy } = session.view.getState();
   // The steps name what has prepared an exercise, and why its pods fail.
-  const isSecret = diagnosisStore(session).getState().isSecret || guided?.isSilent || stop?.isChallenge;
+  const isSecret = diagnosisStore(session).getState().isSecret || staging?.secrets?.answer || stop?.isChallenge;
   if (story === undefined || told === undefined || isSecret || story.since < commandsFrom) return { isOffered: false };
   const hasEnded = told.isShown && !hasNextBeat(state);
   if (opened === story.id && stop === undefined) {
@@ -97,7 +97,7 @@ function chainNow(session: Session, opened: number | undefined): ChainState {
   const isTold = (beat: Beat): boolean => showsStep(only, beat) && !stop?.passesOver?.(beat);
   const links = hasEnded || stop?.isOver ? linksOf(story.beats.slice(0, told.beat + 1), isTold) : [];
   if (links.length === 0) return { isOffered: false };
-  if (stop === undefined && (address !== 'idea/cluster' || guided?.leftBySlides)) return { isOffered: true };
+  if (stop === undefined && (address !== 'idea/cluster' || ledBy === 'detour')) return { isOffered: true };
   const leadsBack = stop === undefined || (stop.goToStep !== undefined && story.since >= stop.since);
   return { isOffered: stop === undefined, chain: { links, leadsBack } };
 }

@@ -22,7 +22,7 @@ const explained = (words: string): ReactNode => <Explained text={words} />;
 /** A text in which the actor and the apps have the colours that they have on the map. */
 export function Named({ text: whole, actor, objects, plain = explained }: NamedProps): ReactNode {
   const { mirror } = useSession();
-  const kept = useView(({ guided }) => guided?.colours);
+  const kept = useView(({ memory }) => memory?.colours);
   // The architecture's page has no terminal, in which somebody would need a node's whole name.
   const isPlain = useView(({ address, choices }) => address === 'architecture' && choices.names === 'plain');
   const text = isPlain ? withShortHosts(whole, mirror.machineNames()) : whole;

@@ -223,7 +223,7 @@ function Later({ beat: { laterMs, meanwhile } }: { readonly beat: Beat }): React
 
 /** The very count that stands beside the users. A step's own leaves out earlier failures, and includes requests that still wait. */
 function Failed(): ReactNode {
-  const before = useView(({ guided }) => guided?.leftBySlides?.unserved);
+  const before = useView(({ memory }) => memory?.baseline?.unserved);
   const failed = useMirror('users', ({ users }) => {
     const main = mainUsers(users);
     return main ? lossesOf(main, before).failed : 0;

@@ -27,7 +27,7 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
   });
   const session = useSession();
   const address = useView((state) => state.address);
-  const isGuided = useView((state) => state.guided !== undefined);
+  const isLed = useView((state) => state.ledBy !== undefined);
   const canAct = live.examples.length > 0;
   useEffect(() => {
     // Where the cluster is only shown, the page around it decides how time runs.
@@ -52,14 +52,14 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
   return (
     <>
       <p className="visually-hidden">{`${scene.situation?.lead ?? ''} ${scene.situation?.rest ?? ''}`}</p>
-      {pod && canAct && !isGuided && <TryRepairs />}
+      {pod && canAct && !isLed && <TryRepairs />}
       <BeadLayer beads={live.beads} />
       {scene.boxes.map((box) => {
         const { action } = box;
         if (action?.do === 'drag') return <DragHandle key={box.id} box={box} action={action} perform={perform} />;
         return action?.do === 'type' && <TextField key={box.id} box={box} action={action} perform={perform} />;
       })}
-      {canAct && !isGuided && (
+      {canAct && !isLed && (
         <PictureBar
           width={scene.width}
           speed={live.speed}

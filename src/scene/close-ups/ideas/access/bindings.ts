@@ -16,6 +16,7 @@ import { cross, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { ownObjects } from '../../../kit/sheet/subjects.ts';
 import { named, text } from '../../../kit/sheet/type.ts';
+import { isScripted } from '../../../kit/staging.ts';
 import { binding as bindingOf } from './attempt.ts';
 import { TEXT } from './text.ts';
 
@@ -93,7 +94,7 @@ export function addLink(sheet: Sheet, check: Check, link: Link, i: number, hasNo
   const action = {
     do: 'acts',
     ...attemptOf(act),
-    choices: { 'tried/bind': 'yes', ...(!sheet.focus.guided && { cell: '' }) },
+    choices: { 'tried/bind': 'yes', ...(!isScripted(sheet.focus) && { cell: '' }) },
   } as const;
   if (sheet.canAct && !isShared && caption.length < 20)
     toggle(sheet, `bind/${role.name}/${i}`, place, bound !== undefined, caption, action, sheet.by(244, 268));

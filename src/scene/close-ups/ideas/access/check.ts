@@ -19,6 +19,7 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { momentsSince, momentsSinceAct } from '../../../kit/sheet/slow-motion.ts';
 import { BODY, named, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
 import { isActive } from '../../../kit/sheet/workloads.ts';
+import { isScripted, secretsIn } from '../../../kit/staging.ts';
 import { commandAs, trying } from './attempt.ts';
 import { addLink, cardOf, holdsIn, linksOf } from './bindings.ts';
 import { keyOfIdentity } from './identities.ts';
@@ -48,7 +49,7 @@ export function drawCheck(
       ? (namespaces.find((one) => one !== home && podsIn(sheet, one).length > 0) ?? namespaces[1])
       : namespace;
   // Where the reader cannot send requests, one of them is always shown.
-  const isPlayed = sheet.canAct && !sheet.focus.guided;
+  const isPlayed = sheet.canAct && !isScripted(sheet.focus);
   const offered: Request[] = [
     { verb: 'list', resource: 'pods', namespace: isPlayed ? home : namespace },
     { verb: 'delete', resource: 'pods', namespace: isPlayed ? home : namespace },
@@ -61,7 +62,7 @@ export function drawCheck(
     offered.find((one) => cellOf(one) === chosen && one.namespace === namespace) ??
     (offered.some((one) => sheet.offers(`request/${cellOf(one)}`)) ? undefined : offered[0]);
   // Until a lesson's request is sent, the picture only says what would happen to it.
-  const isSupposed = sheet.focus.guided !== undefined && sent === undefined;
+  const isSupposed = isScripted(sheet.focus) && sent === undefined;
   const permit =
     request &&
     access?.rows.find(({ resource }) => resource.group === '' && resource.name === request.resource)?.permits[
@@ -206,7 +207,7 @@ function addRequests(
           );
     const hasButtons = sheet.canAct
       ? offered.some((one) => sheet.offers(`request/${cellOf(one)}`))
-      : !sheet.focus.guided?.isSilent;
+      : !secretsIn(sheet.focus).answer;
     if (request === shown && !hasButtons)
       sheet.add('asked', pill(point(sheet.by(8, 4), sheet.by(76, 66)), caption, { width: 276, align: 'start' }));
     areas.push(

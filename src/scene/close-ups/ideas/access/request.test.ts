@@ -2,14 +2,15 @@ import { expect, it } from 'vitest';
 import { pictureFlaws } from '../../../../testing/pictures/flaws.ts';
 import { DESK, PHONE, Reader } from '../../../../testing/pictures/reader.ts';
 import { typed } from '../../../kit/sheet/acts.ts';
+import { illustration } from '../../../kit/staging.ts';
 import { picture } from './picture.ts';
 
 const examples = new Map();
 
 function inLesson(...touch: string[]): Reader {
   const reader = new Reader(picture, examples).example().wait(1_000);
-  const guided = { touch, hasNote: false, isSilent: false };
-  reader.focus = { hasControls: false, guided, commandsFrom: reader.cluster.now };
+  const staging = illustration(touch, { secrets: { before: reader.cluster.now } });
+  reader.focus = { hasControls: false, staging };
   return reader;
 }
 

@@ -1,6 +1,7 @@
 /** The request that the picture follows. */
 import { type Identity, userNameOf, type Verb } from '../../../../model/pictures/access.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
+import { isScripted, secretsIn } from '../../../kit/staging.ts';
 
 export interface Request {
   readonly verb: Verb;
@@ -18,9 +19,9 @@ export interface Sent extends Request {
  * later command clears it, because that may have changed the permissions.
  */
 export function sentInLesson({ state, focus }: Sheet, who: Identity): Sent | undefined {
-  if (focus.guided === undefined) return undefined;
+  if (!isScripted(focus)) return undefined;
   const mark = state.marks.findLast(({ fact }) => fact.say === 'command');
-  if (mark?.fact.say !== 'command' || mark.at < (focus.commandsFrom ?? 0)) return undefined;
+  if (mark?.fact.say !== 'command' || mark.at < (secretsIn(focus).before ?? 0)) return undefined;
   const { command } = mark.fact;
   const words = command.trim().split(/[\s='"]+/);
   const after = (...flags: string[]): string | undefined => words.find((_, i) => flags.includes(words[i - 1] ?? ''));

@@ -7,6 +7,7 @@ import { box, line, shifted } from '../../../kit/sheet/marks.ts';
 import { robot } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import { driftOf, figureOf, type Scaler, type Stage, secondsHeld } from './scaler.ts';
 import { TEXT } from './text.ts';
 
@@ -70,7 +71,7 @@ export function addCalculation(
         }),
       sheet.by(
         [
-          text(shifted(middle(32), sheet.focus.figure ? 0 : 22), TEXT.autoscaler, {
+          text(shifted(middle(32), includes(sheet.focus, 'ornament') ? 22 : 0), TEXT.autoscaler, {
             width,
             size: TITLE,
             isBold: true,

@@ -4,6 +4,7 @@ import { addCrowd, type Crowd, crowdOf } from '../../../kit/sheet/crowd.ts';
 import { addLoadChart, type Lane } from '../../../kit/sheet/load-chart.ts';
 import { addQuestion } from '../../../kit/sheet/question.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
+import { includes } from '../../../kit/staging.ts';
 import { addCalculation } from './calculation.ts';
 import { addColumns, levelOf } from './columns.ts';
 import { EXAMPLES } from './examples.ts';
@@ -31,7 +32,7 @@ function drawWithNumbers(sheet: Sheet, scaler: Scaler, stage: Stage, crowd: Crow
   addCrowd(sheet, crowd, sheet.by(rect(8, 52, 180, 324), rect(8, 40, 464, 128)));
   addColumns(sheet, scaler, stage, columns);
   addCalculation(sheet, scaler, stage, sheet.by(rect(700, 72, 254, 300), rect(6, 402, 468, 128)), level);
-  if (!sheet.focus.guided?.hasChart)
+  if (includes(sheet.focus, 'chart'))
     addLoadChart(sheet, sheet.by(rect(8, 402, 944, 136), rect(4, 540, 472, 118)), crowd.history, SECONDS, LANES);
   sheet.say(TEXT.lead(stage), TEXT.rest(stage));
 }

@@ -9,11 +9,10 @@ import { appOf } from '../../../kit/sheet/subjects.ts';
 import type { NodeRoom, Room } from './room.ts';
 
 /** Those whose first victim has been told to stop. */
-function preemptionsIn({ apps, focus: { figure }, questions, state }: Sheet): (Preemption & { readonly by: Pod })[] {
-  if (figure === undefined) return [];
-  const pods = apps.all
-    .flatMap((app) => (app.isSystem ? [] : app.pods))
-    .filter((pod) => !figure.settled.has(keyIn(pod)));
+function preemptionsIn({ apps, focus, questions, state }: Sheet): (Preemption & { readonly by: Pod })[] {
+  const { settled } = focus.memory ?? {};
+  if (settled === undefined) return [];
+  const pods = apps.all.flatMap((app) => (app.isSystem ? [] : app.pods)).filter((pod) => !settled.has(keyIn(pod)));
   return pods.flatMap((by) => {
     const { namespace = '', name } = by.metadata;
     const preemption = questions.ask({ ask: 'schedulingDecision', namespace, pod: name })?.preemption;

@@ -39,7 +39,7 @@ export function addQueue(sheet: Sheet, room: Room): void {
     tenants.some(({ app, reserved }) => app?.isSystem && reserved > 0),
   );
   const isShared = room.allNodes > room.nodes.length;
-  if (hasSystem && !sheet.focus.figure?.hides(TEXT.systemPods) && !(isShared && sheet.isNarrow)) {
+  if (hasSystem && !sheet.focus.staging?.hides?.(TEXT.systemPods) && !(isShared && sheet.isNarrow)) {
     const words = text(point(right(lane) - (isShared ? 200 : 0), 18), TEXT.systemPods, {
       width: 170,
       align: 'end',

@@ -15,6 +15,7 @@ import {
 } from '../../../kit/sheet/scheduling.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appSubject, ownObjects } from '../../../kit/sheet/subjects.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 export interface Tenant {
@@ -71,19 +72,19 @@ export function roomOf(sheet: Sheet): Room | undefined {
   const resource = resourceFor(sheet, scheduling, shown);
   const requested = requestOf(app, scheduling.pod, resource);
   const dragged = sheet.choice('request');
-  const { figure } = sheet.focus;
   const { pod } = scheduling;
-  // What has been there since a figure began is not new, and nothing is being decided about it.
-  const isSettled = pod?.spec.nodeName && figure?.settled.has(keyIn(pod));
+  // What has been there since the first scene is not new, and nothing is being decided about it.
+  const isSettled = pod?.spec.nodeName && sheet.focus.memory?.settled?.has(keyIn(pod));
   const nodes = shown.map((name) => nodeRoom(sheet, name, resource, isSettled ? undefined : pod));
   const isRanked =
-    (figure !== undefined &&
+    (roomAround(sheet.focus).isCompact === true &&
       ownObjects(sheet, 'PriorityClass').some(({ metadata }) => !metadata.name.startsWith('system-'))) ||
     nodes.some(({ tenants, own }) =>
       tenants.concat(own ?? []).some((one) => !one.app?.isSystem && one.pod.spec.priority),
     );
-  const showsUse = figure
-    ? !([TEXT.used(''), TEXT.assumedUse('')].some(figure.hides) || isRanked)
+  const { hides } = sheet.focus.staging ?? {};
+  const showsUse = hides
+    ? !([TEXT.used(''), TEXT.assumedUse('')].some(hides) || isRanked)
     : sheet.choice('use') !== 'hidden';
   return {
     ...scheduling,

@@ -28,6 +28,7 @@ import { badge, cross, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf } from '../../../kit/sheet/subjects.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { podLabel } from '../../../kit/status.ts';
 import { isReplacement, nomineesIn, victimsOn } from './preemption.ts';
 import { hasStatedUse, isShortOf, type NodeRoom, overuserOn, type Room, type Tenant } from './room.ts';
@@ -79,7 +80,11 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
   const isOn = sheet.state.machine(node.name)?.powered !== false;
   const hasSize = area.width >= 340 && isOn && (node.name.length < 16 || area.width > 600);
   const hasSystem =
-    !sheet.focus.figure && room.nodes.length < 3 && area.width > 600 && node.name.length < 22 && !room.isRanked;
+    !roomAround(sheet.focus).isCompact &&
+    room.nodes.length < 3 &&
+    area.width > 600 &&
+    node.name.length < 22 &&
+    !room.isRanked;
   addNode(sheet, node.name, area, { spare: hasSystem ? 360 : hasSize ? 100 : 0 });
   const y = bottom(area) - BAR_HEIGHT / 2;
   const style = { width: 130, align: 'end', colour: ON_NODE_BAR, isBold: true, isName: true } as const;
@@ -88,10 +93,11 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
   if (hasSystem) addSystem(sheet, node, point(right(area) - 350, y));
   const lane = rect(LEFT, top + 7, length(node.size), height - BAR_HEIGHT - (room.showsUse ? USE_HEIGHT + 11 : 14));
   let x = LEFT;
-  const { figure } = sheet.focus;
-  const turnOf = ({ pod, app }: Tenant): number => (app?.isSystem ? -1 : (figure?.placed.indexOf(keyIn(pod)) ?? 0));
+  const { isCompact } = roomAround(sheet.focus);
+  const turnOf = ({ pod, app }: Tenant): number =>
+    app?.isSystem ? -1 : (sheet.focus.memory?.placed?.indexOf(keyIn(pod)) ?? 0);
   // In a film each pod keeps its place, whichever of them is the newest.
-  const tenants = figure
+  const tenants = sheet.focus.memory?.placed
     ? node.tenants.concat(node.own ?? []).sort((one, other) => turnOf(one) - turnOf(other))
     : node.tenants;
   for (const [i, tenant] of tenants.entries()) {
@@ -107,17 +113,17 @@ export function addRow(sheet: Sheet, room: Room, node: NodeRoom, top: number, he
   const nominee = nominees.get(node.name);
   const needed = nominee ? length(amountIn(requestsOf(nominee), room.resource)) : 0;
   if (nominee && needed <= gap.width + 0.5) addKept(sheet, nominee, node.name, { ...gap, width: needed });
-  else if (figure && (room.pod === undefined || room.pod.spec.nodeName || victims.length + nominees.size > 0))
+  else if (isCompact && (room.pod === undefined || room.pod.spec.nodeName || victims.length + nominees.size > 0))
     addFree(sheet, room, node.name, gap, Math.max(0, node.free - (node.own?.reserved ?? 0)));
   else if (node.own && !room.isDragged) {
     const width = Math.max(8, Math.min(gap.width, length(node.own.reserved)));
     addBlock(sheet, room, node.own, { ...gap, width }, true);
   } else addTrial(sheet, room, node, gap, length(room.asked));
   const beside = LEFT + sheet.by(680, 340) + 14;
-  addVictim(sheet, victims, node, rect(beside, lane.y, sheet.width - (figure ? 8 : 4) - beside, lane.height));
+  addVictim(sheet, victims, node, rect(beside, lane.y, sheet.width - (isCompact ? 8 : 4) - beside, lane.height));
   if (node.isMeasured && room.showsUse)
     addUse(sheet, room, node, rect(LEFT, bottom(lane) + 2, lane.width, USE_HEIGHT), length);
-  if (figure) addStanding(sheet, room, node, point(beside, y + sheet.by(0, 3)));
+  if (isCompact) addStanding(sheet, room, node, point(beside, y + sheet.by(0, 3)));
   else addVerdict(sheet, room, node, point(beside, bottom(area) - sheet.by(38, 40)));
 }
 
@@ -134,8 +140,8 @@ function addSystem(sheet: Sheet, { name, tenants }: NodeRoom, at: Point): void {
 
 /** The pod that had to go lies beside its node. */
 function addVictim(sheet: Sheet, victims: Candidate['victims'], node: NodeRoom, area: Rect): void {
-  const { figure } = sheet.focus;
-  const fate = figure ? TEXT.victim : TEXT.deleted;
+  const { isCompact } = roomAround(sheet.focus);
+  const fate = isCompact ? TEXT.victim : TEXT.deleted;
   if (victims[0] === undefined) return;
   const key = `Pod/${victims[0].pod}`;
   const more = victims.length > 1 ? ` +${victims.length - 1}` : '';
@@ -143,9 +149,9 @@ function addVictim(sheet: Sheet, victims: Candidate['victims'], node: NodeRoom, 
   const name = TEXT.pod(short);
   const { priority } = victims[0];
   const choices = [
-    figure ? [TEXT.ranked(short, priority)] : [name, TEXT.lowest(priority)],
+    isCompact ? [TEXT.ranked(short, priority)] : [name, TEXT.lowest(priority)],
     ...stacked(short, priority),
-    ...(figure ? [] : [[name]]),
+    ...(isCompact ? [] : [[name]]),
     [short],
     piecesOf(short),
     [],
@@ -153,46 +159,46 @@ function addVictim(sheet: Sheet, victims: Candidate['victims'], node: NodeRoom, 
   const marks = [box(area, { radius: 12, fill: BAD_SURFACE, stroke: BAD }), fitting(area, BAD, ...choices)];
   // Once its room is taken it is drawn empty, so that nobody counts it as a replica.
   const empty = [box(area, { radius: 12, stroke: OUTLINE, strokeWidth: 1 }), fitting(area, SOFT, ...choices)];
-  const shown = figure && !nomineesIn(sheet).has(node.name) ? empty : marks;
+  const shown = isCompact && !nomineesIn(sheet).has(node.name) ? empty : marks;
   // With its own key it glides out of the node, but a StatefulSet's next pod takes that key.
   const next = sheet.state.object(key);
   const id = next && next.metadata.deletionTimestamp === undefined ? `${key}-preempted` : key;
-  sheet.add(figure ? id : `victim/${node.name}`, shown, {
-    ...(figure && { area, glides: true }),
+  sheet.add(isCompact ? id : `victim/${node.name}`, shown, {
+    ...(isCompact && { area, glides: true }),
     label: `${name}: ${fate}`,
-    isActive: figure && true,
+    isActive: isCompact && true,
   });
 }
 
 export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenant, area: Rect, isNew = false): void {
-  const { figure } = sheet.focus;
+  const { isCompact } = roomAround(sheet.focus);
   const isLeaving = pod.metadata.deletionTimestamp !== undefined;
   const colour = app?.colour ?? SYSTEM_COLOUR;
   const key = keyIn(pod);
   const amount = amountText(room.resource, reserved);
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
-  const isPushedOut = figure && isPreempted(pod);
-  const isQueued = figure !== undefined && !pod.spec.nodeName;
+  const isPushedOut = isCompact && isPreempted(pod);
+  const isQueued = isCompact === true && !pod.spec.nodeName;
   const claim = (isQueued ? TEXT.needs : TEXT.reserves)(amount);
   const fill = isPushedOut
     ? BAD_SURFACE
     : isLeaving
       ? TRACK
-      : isNew || (figure && !app?.isSystem && !isQueued)
+      : isNew || (isCompact && !app?.isSystem && !isQueued)
         ? colour
-        : faded(colour, app?.isSystem ? 60 : figure ? 45 : 80);
-  const stroke = isPushedOut ? BAD : isLeaving || app?.isSystem ? OUTLINE : figure && !isQueued ? ON_APP : INK;
+        : faded(colour, app?.isSystem ? 60 : isCompact ? 45 : 80);
+  const stroke = isPushedOut ? BAD : isLeaving || app?.isSystem ? OUTLINE : isCompact && !isQueued ? ON_APP : INK;
   const short = app?.object.metadata.name ?? '';
   const { priority = 0 } = pod.spec;
   const ranked = [
     // In a figure about priority, a block's length says enough about what it reserves.
-    ...(figure && !isQueued ? stacked(short, priority) : []),
+    ...(isCompact && !isQueued ? stacked(short, priority) : []),
     [TEXT.ranked(short, priority), claim],
     ...stacked(short, priority).map((lines) => [...lines, amount]),
     ...stacked(short, priority),
   ];
   const choices = [
-    ...(figure && isLeaving
+    ...(isCompact && isLeaving
       ? [
           ...(isPushedOut ? [[TEXT.ranked(short, priority)], ...stacked(short, priority)] : []),
           [short],
@@ -219,19 +225,19 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
           [short, amount],
           [...piecesOf(short), amount],
         ]),
-    ...(figure ? [[short]] : []),
+    ...(isCompact ? [[short]] : []),
     [claim],
     [amount],
   ];
   const words = fitting(
-    inset(area, figure && area.width > (room.isRanked ? 120 : 200) ? sheet.by(room.isRanked ? 10 : 5, 5) : 0, 0),
+    inset(area, isCompact && area.width > (room.isRanked ? 120 : 200) ? sheet.by(room.isRanked ? 10 : 5, 5) : 0, 0),
     isPushedOut ? BAD : isLeaving ? SOFT : ON_APP,
     ...choices,
   );
   sheet.add(
     key,
     [
-      box(inset(area, figure && area.width > 20 ? (area.width > 100 ? sheet.by(6, 5) : 2) : 0, 0), {
+      box(inset(area, isCompact && area.width > 20 ? (area.width > 100 ? sheet.by(6, 5) : 2) : 0, 0), {
         radius: 12,
         fill,
         stroke,
@@ -239,14 +245,14 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
         isSmooth: true,
       }),
       words,
-      !figure && !isLeaving && !app?.isSystem && iconIn(area, words, appTile(app).glyph),
+      !isCompact && !isLeaving && !app?.isSystem && iconIn(area, words, appTile(app).glyph),
     ],
     {
       area,
       glides: true,
       selects: { type: 'object', key },
       tooltip: pod.metadata.name,
-      isActive: figure && (isLeaving || !pod.spec.nodeName || !figure.settled.has(key)),
+      isActive: isCompact && (isLeaving || !pod.spec.nodeName || !sheet.focus.memory?.settled?.has(key)),
       label: `${podLabel(sheet.state, pod)}, ${claim}`,
     },
   );
@@ -262,7 +268,9 @@ function iconIn(area: Rect, words: readonly TextMark[], sign: string): Drawing {
 
 function addFree(sheet: Sheet, { resource }: Room, node: string, area: Rect, amount: number): void {
   const free = amountText(resource, amount);
-  const choices = sheet.focus.figure ? [[TEXT.free]] : [[TEXT.free, free], [TEXT.freeAmount(free)], [free]];
+  const choices = roomAround(sheet.focus).isCompact
+    ? [[TEXT.free]]
+    : [[TEXT.free, free], [TEXT.freeAmount(free)], [free]];
   sheet.add(`gap/${node}`, fitting(area, SOFT, ...choices), { area });
 }
 
@@ -315,7 +323,7 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
   const all = [...node.tenants, ...(node.own ? [node.own] : [])];
   const parts: Drawing[] = [];
   // A figure compares the node's total use with its total reservations.
-  const starts = startsOfUse(all, sheet.focus.figure ? 0 : node.size);
+  const starts = startsOfUse(all, roomAround(sheet.focus).isCompact ? 0 : node.size);
   // The words go into the longest stretch that is all bar or all empty. A bar below its own pod is preferred.
   const stretches: Stretch[] = [];
   let from = lane.x;
@@ -323,7 +331,7 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
   for (const [i, { used, app }] of all.entries()) {
     const start = lane.x + length(starts[i] ?? 0);
     const width = Math.min(length(used), right(lane) - start);
-    if (width <= (sheet.focus.figure ? 0.5 : 3)) continue;
+    if (width <= (roomAround(sheet.focus).isCompact ? 0.5 : 3)) continue;
     parts.push(box(rect(start, lane.y + 2, width, 26), { radius: 3, fill: app?.colour ?? SYSTEM_COLOUR }));
     if (start - x > 3) {
       stretches.push({ from, to: x, isBar: true }, { from: x, to: start });
@@ -344,7 +352,9 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
       amountText(resource, over.used),
     );
   const brief =
-    over && !sheet.focus.figure && TEXT.uses(over.app?.object.metadata.name ?? '', amountText(resource, over.used));
+    over &&
+    !roomAround(sheet.focus).isCompact &&
+    TEXT.uses(over.app?.object.metadata.name ?? '', amountText(resource, over.used));
   const roomIn = ({ from, to, isBar }: Stretch): number => (to - from) * (isBar && from > lane.x ? 2 : 1);
   const places = stretches.filter(({ from, to }) => to - from > 40).sort((one, other) => roomIn(other) - roomIn(one));
   const written = (words: string, { from, to, isBar }: Stretch, align: 'start' | 'end' = 'start'): TextMark[] =>

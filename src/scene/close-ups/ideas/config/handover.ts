@@ -8,13 +8,14 @@ import { appTile, tile, tileOf } from '../../../kit/sheet/pods.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { isJustNow } from '../../../kit/sheet/slow-motion.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { secretsIn } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 type Handover = readonly [old: PodLife, fresh: PodLife];
 
 export function handoverIn(sheet: Sheet, lives: readonly PodLife[]): Handover | undefined {
-  const { commandsFrom = 0 } = sheet.focus;
-  const fresh = lives.find(({ createdAt = 0 }) => createdAt > commandsFrom && isJustNow(sheet, createdAt, 2));
+  const { before = 0 } = secretsIn(sheet.focus);
+  const fresh = lives.find(({ createdAt = 0 }) => createdAt > before && isJustNow(sheet, createdAt, 2));
   if (fresh?.createdAt === undefined) return undefined;
   const born = fresh.createdAt;
   if (lives.some(({ deletedAt = Infinity }) => deletedAt <= born && isJustNow(sheet, deletedAt, 3))) return undefined;

@@ -15,6 +15,7 @@ import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { isJustCreated, isJustNow } from '../../../kit/sheet/slow-motion.ts';
 import { livesOf } from '../../../kit/sheet/subjects.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { isScripted, roomAround } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { addHandover, handoverIn } from './handover.ts';
 import { type Copy, isReplacement, lineOf, type Setting, settingOf } from './setting.ts';
@@ -28,7 +29,7 @@ const FOLLOWS_MS = 90_000;
 
 /** On a phone a task leaves little height, and a single copy has the whole width for its words. */
 const isLow = ({ isNarrow, focus }: Sheet, { copies }: Setting): boolean =>
-  isNarrow && focus.guided?.isBesideTask === true && copies.length === 1;
+  isNarrow && roomAround(focus).isShared === true && copies.length === 1;
 
 function draw(sheet: Sheet): void {
   const setting = settingOf(sheet);
@@ -128,7 +129,8 @@ function addWay(sheet: Sheet, setting: Setting, { way, is }: Copy, source: Rect,
   const style = { lines: 3, size: sheet.by(BODY, 19), isBold: true, colour: isLive ? BRAND : INK } as const;
   // The rule would give the result away, so it is written once the reader has seen the result.
   const isAsked =
-    sheet.choice('rules') === 'later' || (sheet.canAct && !sheet.focus.guided && sheet.choice('actedAt') === undefined);
+    sheet.choice('rules') === 'later' ||
+    (sheet.canAct && !isScripted(sheet.focus) && sheet.choice('actedAt') === undefined);
   const isUnderWay =
     wasTried(sheet, 'value') &&
     !wasTried(sheet, 'replace') &&

@@ -12,6 +12,7 @@ import { reworded } from '../../../kit/sheet/own-words.ts';
 import { cross } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, captioned, TITLE, text, widestOf } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import { budgetFor } from './examples.ts';
 import { isEmptied } from './nodes.ts';
 import { type Drain, isStuck, type ReadyCount, readyCounts } from './progress.ts';
@@ -106,7 +107,7 @@ function addBudget(sheet: Sheet, drain: Drain, area: Rect, yOf: (count: number) 
   const { app, budget } = drain;
   const style = { width: sheet.by(300, 300), align: 'start' } as const;
   if (budget === undefined) {
-    if (!sheet.focus.guided?.isPresented)
+    if (!isFar(sheet.focus))
       sheet.add(
         'no-budget',
         text(sheet.by(point(650, 94), point(8, 186)), TEXT.noBudget, {

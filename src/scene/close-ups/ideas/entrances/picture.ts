@@ -10,6 +10,7 @@ import { button, choosing, note, segments, wasTried } from '../../../kit/sheet/c
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { serviceSubject } from '../../../kit/sheet/subjects.ts';
 import { captioned, named, TITLE, text } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { addGates } from './gates.ts';
 import { addNodes, nodesToShow } from './nodes.ts';
@@ -81,7 +82,7 @@ function addTypes(sheet: Sheet, service: Service, ways: readonly Way[]): void {
   else if (next !== undefined && !isHeadless(service) && !wasTried(sheet, next)) {
     const x = strip.x + strip.width * (next === 'NodePort' ? 0.45 : 0.8);
     note(sheet, next, point(x, strip.y + strip.height - 6), TEXT.tryType(next), { side: 'below', width: 280 });
-  } else if (ways[1]?.address !== undefined && !sheet.focus.guided?.isPresented)
+  } else if (ways[1]?.address !== undefined && !isFar(sheet.focus))
     button(sheet, 'nodes', corner, TEXT.showNodes, choosing('arrangement', 'nodes'), { align: 'end' });
 }
 

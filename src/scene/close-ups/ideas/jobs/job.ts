@@ -13,6 +13,7 @@ import { tile } from '../../../kit/sheet/pods.ts';
 import { badge, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, captioned, named, TITLE, text } from '../../../kit/sheet/type.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { addNow, attemptBar, pause, pauseWords, remark, type Timeline } from './lane.ts';
 import { TEXT } from './text.ts';
 
@@ -30,12 +31,12 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
   const partOf = (pod: string): number => Math.min(completions - 1, Number(/-(\d+)-\w+$/.exec(pod)?.[1] ?? 0));
   const shown = attempts.slice(hasParts ? -2 * MOST_LANES : -MOST_LANES);
   const lanes = Math.min(MOST_LANES, Math.max(hasParts ? 0 : shown.length, completions, 4));
-  const hasTiles = !hasParts && !sheet.isNarrow && !sheet.focus.figure;
+  const hasTiles = !hasParts && !sheet.isNarrow && !roomAround(sheet.focus).isCompact;
   const indent = hasTiles ? 60 : 0;
   const area = sheet.by(rect(110 + indent, 178, 820 - indent, 256), rect(90, 232, 362, 262));
   const from = shown[0]?.from ?? run.dueAt;
   // The scale changes seldom, so that the bars are seen to grow.
-  const least = sheet.focus.guided?.isBesideTask ? 55_000 : 110_000;
+  const least = roomAround(sheet.focus).isShared ? 55_000 : 110_000;
   const length = least * 2 ** Math.ceil(Math.log2(Math.max(1, (now - from) / least)));
   const timeline: Timeline = {
     area,
@@ -102,7 +103,7 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
   const due = isExpecting ? completions - attempts.filter((one) => !/failed|stopped/.test(one.state)).length : 0;
   for (let i = shown.length; i < Math.min(lanes, shown.length + due); i++)
     sheet.add(`due/${i}`, box(around(point(50, yOf(i)), height), { radius: 12, stroke: OUTLINE, isDashed: true }));
-  if ((attempts.length > 0 || hasTiles) && !sheet.focus.figure)
+  if ((attempts.length > 0 || hasTiles) && !roomAround(sheet.focus).isCompact)
     sheet.backdrop(
       'tracks',
       tracks.map((track) => box(track, { radius: 10, fill: TRAY })),

@@ -14,6 +14,7 @@ import { line } from '../../../kit/sheet/marks.ts';
 import { badge } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { addNow, attemptBar, pause, pauseWords, remark, type Timeline } from './lane.ts';
 import { TEXT } from './text.ts';
 
@@ -33,7 +34,7 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
   if (!sheet.isNarrow)
     sheet.add('clock', text(point(area.x - 44, area.y - 16), TEXT.clock, { width: 100, align: 'end', colour: SOFT }));
   const yOf = (lane: number): number => area.y + 32 + (lane * area.height) / 4;
-  if (!sheet.focus.figure)
+  if (!roomAround(sheet.focus).isCompact)
     sheet.backdrop(
       'tracks',
       [0, 1, 2, 3].map((i) => span(area.x - 12, right(area), yOf(i), 62, { radius: 14, fill: TRAY })),

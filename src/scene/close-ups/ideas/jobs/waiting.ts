@@ -7,6 +7,7 @@ import { around, box, glyph, placed, shifted } from '../../../kit/sheet/marks.ts
 import { person, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { street } from '../../../kit/sheet/street.ts';
+import { roomAround } from '../../../kit/staging.ts';
 
 const MOST_PEOPLE = 5;
 const HEIGHT = 190;
@@ -14,7 +15,7 @@ const PITCH = 168;
 
 /** Comes last, because it moves everything else down. */
 export function addWaitingPeople(sheet: Sheet, { spec: { completions = 1 }, status }: Job): void {
-  if (sheet.isNarrow || !sheet.focus.guided?.isSquare || completions < 2 || completions > MOST_PEOPLE) return;
+  if (sheet.isNarrow || !roomAround(sheet.focus).isSquare || completions < 2 || completions > MOST_PEOPLE) return;
   const done = status?.succeeded ?? 0;
   const area = rect(6, 0, sheet.width - 12, HEIGHT);
   moveDown(sheet, HEIGHT - 20);

@@ -13,6 +13,7 @@ import { boundsOf, box, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { servicePaint } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { named, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import { chip, wordsOf } from './chips.ts';
 import { dragName, type Selection } from './selection.ts';
 import { TEXT } from './text.ts';
@@ -110,7 +111,7 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
       label: TEXT.lastLabel,
       tooltip: TEXT.lastLabel,
     });
-  if (sheet.isNarrow || sheet.focus.guided) return;
+  if (sheet.isNarrow || !includes(sheet.focus, 'extras')) return;
   // The other selectors are for later.
   if (
     next !== undefined &&

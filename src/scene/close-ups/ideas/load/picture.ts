@@ -13,6 +13,7 @@ import { pill } from '../../../kit/sheet/shapes.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, appSubject } from '../../../kit/sheet/subjects.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { addQueues, QUEUE } from './queues.ts';
 import { gaugeOf, type Row, rowsOf } from './rows.ts';
@@ -30,7 +31,7 @@ function draw(sheet: Sheet): void {
   const crowd = crowdOf(sheet, app, SECONDS);
   const { rows, more } = rowsOf(sheet, app, crowd);
   const strain = strainOf(sheet);
-  const hasChart = !sheet.focus.guided?.hasChart;
+  const hasChart = includes(sheet.focus, 'chart');
   // In a lesson the slider may be missing, and its room is given to the pods.
   const top = sheet.offers('rate') ? 176 : 134;
   const [y, end] = sheet.by([strain ? 132 : 84, hasChart ? 360 : 480], [top + (strain ? 78 : 28), 484]);

@@ -12,6 +12,7 @@ import { cross, person, pipe, tick } from '../../../kit/sheet/shapes.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { shopfrontOf } from '../../../kit/sheet/shopfront.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { type Group, groupOf, type Member, type Side } from './members.ts';
 import { addSaving, priceOf } from './price.ts';
@@ -39,7 +40,7 @@ function draw(sheet: Sheet): void {
   const { left, room, top } = rowOf(sheet, group);
   addQuestion(sheet, TEXT.question);
   // A slide has no question that would say what these are.
-  if (sheet.focus.guided?.isPresented && room > 200)
+  if (isFar(sheet.focus) && room > 200)
     sheet.add(
       'name',
       text(point(left + 16, top + 26), 'etcd', { width: 76, size: TITLE, align: 'start', isBold: true }),

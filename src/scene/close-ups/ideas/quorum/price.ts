@@ -8,6 +8,7 @@ import { button, note, wasTried } from '../../../kit/sheet/controls.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { momentsSinceAct } from '../../../kit/sheet/slow-motion.ts';
 import { HUGE, TITLE, text } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import type { Group } from './members.ts';
 import { TEXT } from './text.ts';
 
@@ -89,7 +90,7 @@ export function addSaving(sheet: Sheet, { sides, members, needed }: Group, { cop
   note(sheet, 'save', at, TEXT.trySave, { side, width: 470 });
   const count = Object.values(copies).filter((one) => one === newest).length;
   // A lecture saves with a command, and stops at the moment at which only a majority has the value.
-  if (asked === 0 && sheet.focus.guided?.isPresented && count >= needed && count < members.length)
+  if (asked === 0 && isFar(sheet.focus) && count >= needed && count < members.length)
     sheet.add(
       'saving',
       text(point(sheet.width / 2, 92), TEXT.saved(newest, count), {

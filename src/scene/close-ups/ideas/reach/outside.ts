@@ -6,6 +6,7 @@ import { storeOf } from '../../../../model/objects/object-store.ts';
 import { selectsLabels } from '../../../../model/objects/relations.ts';
 import { INTERNET, type Outsider } from '../../../../model/pictures/reach.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
+import { includes } from '../../../kit/staging.ts';
 import { isBlocked, type Pair, type Party } from './parties.ts';
 import { TEXT } from './text.ts';
 
@@ -18,7 +19,7 @@ export function openPortsOf(sheet: Sheet, parties: readonly Party[]): Map<string
 }
 
 export function outsidersFor(sheet: Sheet, parties: readonly Party[]): Outsider[] {
-  if (sheet.focus.guided) return [];
+  if (!includes(sheet.focus, 'extras')) return [];
   const pods = parties.map(({ pod }) => pod);
   return [
     ...outsidersOf(storeOf(sheet.state), pods).map((one) =>

@@ -2,6 +2,7 @@
 import { rect } from '../../../kit/geometry.ts';
 import { choosing, segments } from '../../../kit/sheet/controls.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { drawFlows, flowsOf } from './flows.ts';
 import { partiesOf, targetOf } from './parties.ts';
@@ -25,7 +26,7 @@ function draw(sheet: Sheet): void {
   if (mode === 'table' && sheet.isStill) return;
   // The table has nothing to tell before there is a policy.
   if (mode === 'walls' && sheet.state.keysOfKind('NetworkPolicy').length === 0) return;
-  if (sheet.focus.guided?.isBesideTask && !sheet.offers('mode/table')) return;
+  if (roomAround(sheet.focus).isShared && !sheet.offers('mode/table')) return;
   const modes = (['walls', 'table'] as const).map((id) => ({
     id,
     caption: TEXT.modes[id],

@@ -18,6 +18,7 @@ import { box, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { appTile, tile } from '../../../kit/sheet/pods.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, TITLE, text, widestOf } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import { connect, TRIAL } from './acts.ts';
 import { addBlankCell, addCell, addKey, type Look, lookOf } from './cells.ts';
 import { addHeads, LEVEL_HEADS, roomForSlanted } from './heads.ts';
@@ -104,7 +105,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   });
   const width = Math.min(WIDEST_CELL, area.width / columns.length);
   const height = Math.min(88, area.height / Math.max(1, rows.length));
-  if (!sheet.isNarrow && !sheet.focus.guided)
+  if (!sheet.isNarrow && includes(sheet.focus, 'heading'))
     sheet.add(
       'question',
       text(point(8, 16), TEXT.tableQuestion, { width: 268, size: TITLE, isBold: true, align: 'start' }),
@@ -192,7 +193,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
 /** The pairs of workloads between which the reader's own app is configured to call. */
 function neededIn({ state, focus }: Sheet): ReadonlySet<string> {
   const store = storeOf(state);
-  const known = knownOf(store, focus.guided ? [] : workloadsIn(store));
+  const known = knownOf(store, includes(focus, 'extras') ? workloadsIn(store) : []);
   const { doubtful, likely } = doubtsOf(known);
   const calls = known.calls.filter(
     ({ from, service }) => ![doubtful, likely].some((some) => some.has(callId(from, service))),

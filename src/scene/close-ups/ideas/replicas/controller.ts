@@ -8,6 +8,7 @@ import { arrow, box, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { part, robot } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import type { Loop } from './loop.ts';
 import { TEXT } from './text.ts';
 
@@ -93,7 +94,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
     'controller',
     [
       part(area, '', { mode }),
-      sheet.focus.figure ? glyph(face, GLYPHS.refreshCw, 32, ink) : robot(shifted(face, 4), 56, mode),
+      includes(sheet.focus, 'ornament') ? robot(shifted(face, 4), 56, mode) : glyph(face, GLYPHS.refreshCw, 32, ink),
       [job, name].map((one, i) =>
         text(point(words.x + 8, words.y + words.height / 2 + (i === 0 ? -14 : 15)), one, {
           width: words.width - 10,

@@ -8,6 +8,6 @@ it('tells nothing of what the controller did before a lesson’s stop began', ()
   const [key = ''] = reader.watched.state.keysOfKind('Deployment').filter((one) => one.includes('/default/'));
   reader.act(scale(key, 9)).wait(20_000).act(scale(key, 3)).wait(1_000);
   expect(reader.words).toContain('deleted 6');
-  reader.focus = { ...reader.focus, commandsFrom: reader.cluster.now };
+  reader.focus = { ...reader.focus, staging: { secrets: { before: reader.cluster.now } } };
   expect(reader.words).not.toContain('deleted');
 });

@@ -8,6 +8,7 @@ import { box, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { isJustNow } from '../../../kit/sheet/slow-motion.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { includes } from '../../../kit/staging.ts';
 import { isOperated } from './loop.ts';
 import { addChildren, type Child, childOf } from './operator-children.ts';
 import { customObjects } from './operator-loop.ts';
@@ -53,7 +54,7 @@ export function drawGoneParent(sheet: Sheet): boolean {
   ]);
   sheet.say(lead, rest);
   const [next] = customObjects(sheet);
-  if (next !== undefined && sheet.canAct && !focus.guided && !sheet.isSlowed) {
+  if (next !== undefined && sheet.canAct && includes(focus, 'examples') && !sheet.isSlowed) {
     const view = `idea/replicas/${keyIn(next).replace('//', '/')}`;
     button(sheet, 'next', sheet.by(point(480, 490), point(240, 366)), TEXT.show(next.kind), { do: 'open', view });
   }

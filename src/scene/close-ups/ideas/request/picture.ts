@@ -16,6 +16,7 @@ import { cross, pill, pipe, thinLine, tick } from '../../../kit/sheet/shapes.ts'
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { addCurl, addSender, REQUEST, resultOf, senderName, urlOf } from '../../../kit/sheet/traffic.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { layoutOf, wayIn, wayOn, wayStraight } from './layout.ts';
 import { addPods, type Door } from './pods.ts';
@@ -109,7 +110,7 @@ function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown:
   const at = centre(dns);
   const width = dns.width - 16;
   const heading = !isUnknown
-    ? TEXT[sheet.focus.guided?.isPresented ? 'coreDns' : 'dns']
+    ? TEXT[isFar(sheet.focus) ? 'coreDns' : 'dns']
     : failure?.because === 'no-name' && !lookUp?.rcode
       ? TEXT.dnsUnknown
       : TEXT.dnsSilent;

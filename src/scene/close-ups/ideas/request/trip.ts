@@ -9,6 +9,7 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, serviceSubject } from '../../../kit/sheet/subjects.ts';
 import { callerFor, keepsTyped, podsBehind, serviceOf, type Traffic, trafficOf } from '../../../kit/sheet/traffic.ts';
 import { isActive } from '../../../kit/sheet/workloads.ts';
+import { secretsIn } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 /** Where a request ended: at DNS, on its way to a Service, at its port, for want of pods, on its way to a pod, at the pod's port, or in the app. */
@@ -58,7 +59,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const named = sheet.subject === undefined ? undefined : serviceSubject(sheet, TEXT.lack);
   if (sheet.lack !== undefined) return undefined;
   // With `requests: own`, a lesson's stop begins without those of the stops before it.
-  const notBefore = sheet.choice('requests') === 'own' ? (sheet.focus.commandsFrom ?? 0) : 0;
+  const notBefore = sheet.choice('requests') === 'own' ? (secretsIn(sheet.focus).before ?? 0) : 0;
   const traffic = trafficOf(sheet, (one) => {
     const key = named && serviceOf(sheet, one);
     const isMeant = named === undefined || key === undefined || key === keyIn(named);

@@ -5,6 +5,7 @@ import type { App } from '../../../kit/apps.ts';
 import { APP_COLOURS, mix } from '../../../kit/colours.ts';
 import { appTile, type Tile, tagOf } from '../../../kit/sheet/pods.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
+import { roomAround } from '../../../kit/staging.ts';
 
 /** `idle`: there has been no recent rollout. `overdue`: its progress deadline has passed. */
 export type Phase = 'idle' | 'rolling' | 'stuck' | 'overdue' | 'paused' | 'done';
@@ -22,8 +23,9 @@ export function phaseOf({ spec, status }: Deployment, { steps, wanted }: Rollout
   return failing > 0 ? 'stuck' : 'rolling';
 }
 
-/** A tile for each version, with its tag if that tells it from the others. In a figure, each has a colour of its own. */
-export function tilesOf({ focus: { figure } }: Sheet, app: App, { versions, steps, wanted }: Rollout): Tile[] {
+/** A tile for each version, with its tag if that tells it from the others. In a compact picture, each has a colour of its own. */
+export function tilesOf({ focus }: Sheet, app: App, { versions, steps, wanted }: Rollout): Tile[] {
+  const { isCompact } = roomAround(focus);
   const tags = versions.map(({ image }) => tagOf(image));
   const shown = tags.filter(
     (_, i) => i === wanted || steps.some(({ pods }) => Object.values(pods[i] ?? {}).some(Boolean)),
@@ -32,13 +34,13 @@ export function tilesOf({ focus: { figure } }: Sheet, app: App, { versions, step
   const colours = [...new Set([app.colour, ...APP_COLOURS])];
   return versions.map((_, i) => ({
     ...appTile(app),
-    colour: figure
+    colour: isCompact
       ? (colours[i % colours.length] ?? app.colour)
       : i === wanted
         ? app.colour
         : mix(app.colour, 45, '#ffffff'),
     word: areDistinct ? tags[i] : undefined,
-    keepsGlyph: !figure,
+    keepsGlyph: !isCompact,
   }));
 }
 

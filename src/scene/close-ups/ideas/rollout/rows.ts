@@ -18,6 +18,7 @@ import { shopfrontOf } from '../../../kit/sheet/shopfront.ts';
 import { livesOf } from '../../../kit/sheet/subjects.ts';
 import { BODY, captioned, text } from '../../../kit/sheet/type.ts';
 import { isActive } from '../../../kit/sheet/workloads.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { wantedRevision } from './progress.ts';
 import { TEXT } from './text.ts';
 
@@ -165,7 +166,7 @@ function addTraffic(
   users?: string,
 ): void {
   const from = point(sheet.by(66, 26), pipeY(sheet));
-  const isAlone = sheet.isNarrow || sheet.focus.figure !== undefined;
+  const isAlone = sheet.isNarrow || roomAround(sheet.focus).isCompact === true;
   const start = shifted(from, isAlone ? sheet.by(30, 18) : 90);
   sheet.lines('pipe', pipe([start, point(end, from.y)], colour));
   const requests = users === undefined ? [] : (sheet.ask('requests', { users, most: 12 }) ?? []);

@@ -29,7 +29,7 @@ export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 const WEIGHTS = [10, 50, 100];
 
 const pleases = ({ focus }: Sheet, request: PastRequest): boolean =>
-  isGood(request) && !isWrongPage(request, focus.guided?.wrongPage);
+  isGood(request) && !isWrongPage(request, focus.staging?.wrongPage);
 
 function draw(sheet: Sheet): void {
   const site = siteOf(sheet);

@@ -15,13 +15,15 @@ import { cross, pill, pipe, serviceSign, thinLine, tick } from '../../../kit/she
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { podsBehind, REQUEST } from '../../../kit/sheet/traffic.ts';
 import { BODY, captioned, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import { comparison, nearMissOf } from './comparison.ts';
 import { missingPortOf, type Site } from './site.ts';
 import { TEXT } from './text.ts';
 import { addWeights } from './weights.ts';
 
 /** A figure keeps no room for the rules that a reader might add. */
-const isCompact = ({ focus }: Sheet, { rules }: Site): boolean => focus.figure !== undefined && rules.length === 1;
+const isCompact = ({ focus }: Sheet, { rules }: Site): boolean =>
+  roomAround(focus).isCompact === true && rules.length === 1;
 
 export const proxyArea = (sheet: Sheet, site: Site): Rect =>
   isCompact(sheet, site)
@@ -149,7 +151,7 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
   const { verdict, host, backends, source } = rule;
   const wins = verdict === 'wins';
   const { y } = centre(area);
-  const isWeighed = sheet.focus.figure !== undefined && backends.length > 1;
+  const isWeighed = roomAround(sheet.focus).isCompact === true && backends.length > 1;
   const names = isWeighed
     ? TEXT.weights(backends.map(({ weight }) => weight).join(':'))
     : backends.map(({ service }) => splitKey(service).name).join(' + ');
@@ -232,7 +234,7 @@ function addBackend(
   const way = exits.get(service);
   const { name } = splitKey(service);
   const exists = sheet.state.object(service) !== undefined;
-  const width = sheet.focus.figure ? 200 : sheet.by(180, 200);
+  const width = roomAround(sheet.focus).isCompact ? 200 : sheet.by(180, 200);
   const isLong = name.includes('-') && textWidth(reworded(name), { size: SMALL, isBold: true }) > width - 24;
   sheet.add(service, serviceSign(sheet, service, at, width, isLong ? 58 : 50, isLong ? 2 : 1), {
     label: `Service ${name}`,

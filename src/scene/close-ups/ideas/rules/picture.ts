@@ -17,6 +17,7 @@ import { part } from '../../../kit/sheet/shapes.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { addSender } from '../../../kit/sheet/traffic.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
+import { isFar } from '../../../kit/staging.ts';
 import { EXAMPLES } from './examples.ts';
 import { addRows, layoutOf } from './rows.ts';
 import { type RuleTable, tableOf } from './table.ts';
@@ -82,7 +83,7 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
     'writes',
     arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], isFresh ? BRAND : SOFT, isFresh ? 6 : 3.5),
   );
-  if (!sheet.isNarrow && isFresh && total > 0 && !sheet.focus.guided?.isPresented)
+  if (!sheet.isNarrow && isFresh && total > 0 && !isFar(sheet.focus))
     sheet.add(
       'recount',
       text(point(pod + 54, 88), TEXT.recount, { width: 200, align: 'start', colour: BRAND, isBold: true }),
@@ -92,7 +93,7 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
 /** On a slide, the place of the controls is free for pods that still run, but have left the Service. */
 function addReleased(sheet: Sheet, { service, rows }: RuleTable): void {
   const app = sheet.apps.of(keyIn(service));
-  if (app === undefined || sheet.isNarrow || !sheet.focus.guided?.isPresented) return;
+  if (app === undefined || sheet.isNarrow || !isFar(sheet.focus)) return;
   const unlisted = releasedBy(sheet, app).filter((pod) => !rows.some((row) => row.pod === keyIn(pod)));
   addLoosePods(sheet, unlisted, rect(630, 420, 140, 76), TEXT.noRule);
 }

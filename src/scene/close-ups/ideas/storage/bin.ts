@@ -9,12 +9,13 @@ import { box, glyph } from '../../../kit/sheet/marks.ts';
 import { cross } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { captioned, text } from '../../../kit/sheet/type.ts';
+import { roomAround } from '../../../kit/staging.ts';
 import type { Places } from './places.ts';
 import { TEXT } from './text.ts';
 
-/** Beside a task on a phone, what is below a claim moves up where there is none. */
+/** In a shared room on a phone, what is below a claim moves up where there is none. */
 export const liftOf = ({ focus }: Sheet, { claimed }: Places): number =>
-  focus.guided?.isBesideTask && !claimed ? 202 : 0;
+  roomAround(focus).isShared && !claimed ? 202 : 0;
 
 export function addBin(sheet: Sheet, places: Places, left: number): void {
   const { own, scratch, pod, formerPod } = places;

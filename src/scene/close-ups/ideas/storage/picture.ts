@@ -18,6 +18,7 @@ import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { isJustCreated, isJustNow } from '../../../kit/sheet/slow-motion.ts';
 import { livesOf } from '../../../kit/sheet/subjects.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { includes, roomAround } from '../../../kit/staging.ts';
 import { addBin, liftOf } from './bin.ts';
 import { EXAMPLES } from './examples.ts';
 import { addWriting, files, hasOutlived, isRunning } from './files.ts';
@@ -117,7 +118,7 @@ function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: R
       kind === 'own' &&
         place.files !== undefined &&
         !sheet.isNarrow &&
-        !sheet.focus.figure &&
+        !roomAround(sheet.focus).isCompact &&
         (area.width > 400 || restarts === 0) &&
         crate(
           area.width > 400 ? shifted(area, 84, 70) : point(x, bottom(area) - 40),
@@ -158,10 +159,10 @@ function addControls(sheet: Sheet, places: Places, frame: Rect): void {
   const { pod, container, claimed } = places;
   const closed = closedNodeOf(sheet, places);
   // A lesson's picture has no heading, so the buttons can stand beside the pod, unless a claim does.
-  const { isBesideTask, hasNote } = sheet.focus.guided ?? {};
-  const low = 634 - liftOf(sheet, places) - (isBesideTask && !hasNote && !claimed ? 30 : 0);
+  const isBeside = roomAround(sheet.focus).isShared && !includes(sheet.focus, 'hints') && !claimed;
+  const low = 634 - liftOf(sheet, places) - (isBeside ? 30 : 0);
   const [first, second] =
-    isBesideTask && !hasNote && !claimed && !sheet.isNarrow
+    isBeside && !sheet.isNarrow
       ? [point(right(frame) + 140, centre(frame).y - 34), point(right(frame) + 140, centre(frame).y + 34)]
       : [sheet.by(point(836, 446), point(120, low)), sheet.by(point(836, 504), point(360, low))];
   if (closed !== undefined) {

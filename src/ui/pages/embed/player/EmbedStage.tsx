@@ -3,7 +3,7 @@ import type { Action } from '../../../../scene/kit/scene.ts';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
-import { guidanceAt, isExercise } from '../../../lessons/guide/in-frame.ts';
+import { isExercise, stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { viewOf } from '../../../lessons/player/stop-view.ts';
 import { stopOf } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -35,7 +35,10 @@ export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
     selection?.type === 'object' && selection.key.startsWith('Pod/') ? selection.key : undefined,
   );
   const keepsLayers = !useMedia(ROOM_FOR_LAYERS) && options.level === 'gist';
-  useLayoutEffect(() => session.view.setState({ guided: guidanceAt(stop), keepsLayers }), [session, stop, keepsLayers]);
+  useLayoutEffect(
+    () => session.view.setState({ ledBy: 'frame', staging: stagingAt(stop), keepsLayers }),
+    [session, stop, keepsLayers],
+  );
   const perform = (action: Action): void => {
     // The address sets an embed's speed, and not its picture.
     if (action.do !== 'pace') void import('./touch.ts').then(({ touch }) => touch(session, director, action));

@@ -1,4 +1,4 @@
-import { guidanceAt, isExercise } from '../../../lessons/guide/in-frame.ts';
+import { isExercise, stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { sceneNow } from '../../../session/scene-now.ts';
 import type { Session } from '../../../session/session.ts';
@@ -14,7 +14,7 @@ export async function repeatPress(session: Session, director: Director, id: stri
   const stop = stopOf(lessonStore(session).getState());
   // Going on would solve an exercise, or give away an answer.
   if (isExercise(stop) || stop?.question !== undefined) return;
-  session.view.setState({ guided: guidanceAt(stop) });
+  session.view.setState({ ledBy: 'frame', staging: stagingAt(stop) });
   if (!isResumed && isStory(session)) await showFirstStep(session, director);
   const box = (await sceneNow(session, STILL_SIZES.wide)).boxes.find((one) => one.id === id);
   if (box?.action !== undefined) await touch(session, director, box.action);

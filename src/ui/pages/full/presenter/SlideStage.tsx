@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { controlsOf, type Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { onSlide } from '../../../lessons/guide/on-slide.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
 import { isPictureOfDetour, keepsPicture, narrowingOf } from '../../../lessons/player/stop-view.ts';
@@ -35,10 +36,16 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
     const ofLive = isKept ? ofKept : ['*'];
     const touch = stop === undefined ? ofLive : controlsOf(isSilent ? undefined : stop);
     session.view.setState({
-      guided: { touch, hasNote: false, isSilent, crop, isPresented: true, isPlaying, leftBySlides, mayShrink, colours },
+      ledBy: leftBySlides ? 'detour' : 'slide',
+      staging: onSlide(touch, {
+        room: { fit: mayShrink ? 'shrink' : 'crop' },
+        secrets: { answer: isSilent },
+        playback: isPlaying ? 'stepped' : undefined,
+      }),
+      memory: { crop, colours, baseline: leftBySlides },
       narrow: stop || keepsPicture(session) ? narrowingOf(session) : undefined,
     });
-    return () => session.view.setState({ guided: undefined, narrow: undefined });
+    return () => session.view.setState({ ledBy: undefined, staging: undefined, memory: undefined, narrow: undefined });
   }, [session, stop, isSilent, crop, isPlaying, leftBySlides, address, isKept, mayShrink, colours]);
   return (
     <Boundary>

@@ -24,6 +24,7 @@ import type { Mark, Scene } from '../../../../scene/kit/scene.ts';
 import { GLYPHS } from '../../../../scene/kit/sheet/glyphs.ts';
 import { loadView } from '../../../../scene/views.ts';
 import { textOf } from '../../../../testing/scenes/flaws.ts';
+import { onSlide } from '../../../lessons/guide/on-slide.ts';
 import { PLAIN_CLUSTER } from '../../../lessons/player/stop-view.ts';
 import { linesOf } from '../../../session/narration/follow-answers.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
@@ -109,8 +110,8 @@ async function ask(slide: Slide, question: Question, place = 0): Promise<Outcome
   const step = QUESTIONS[question](pod);
   const [picture, map] = await Promise.all([loadView(slide.address), loadView('map')]);
   const first = new Apps(state);
-  const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true, colours: first.colours };
-  const focus = { ...slide.focus, guided, commandsFrom: cluster.now };
+  const memory = { colours: first.colours };
+  const focus = { ...slide.focus, staging: onSlide([], { secrets: { before: cluster.now } }), memory };
   const colours = new Map(pods.map((one) => [keyIn(one), first.ofPod(one)?.colour]));
   const pictureWatch = new PictureWatch();
   const scenes = [answered(picture, watched, focus, DETOUR_ROOM)];
@@ -132,7 +133,9 @@ async function ask(slide: Slide, question: Question, place = 0): Promise<Outcome
     const apps = new Apps(state, undefined, first.colours);
     for (const [key, colour] of colours) if (state.object(key)) expect(apps.of(key)?.colour, key).toBe(colour);
     if (question !== 'deleteSet') continue;
-    const services = answered(map, watched, { guided }, DETOUR_ROOM).boxes.filter(({ id }) => /^Service\/.*#/.test(id));
+    const services = answered(map, watched, { staging: onSlide(), memory }, DETOUR_ROOM).boxes.filter(({ id }) =>
+      /^Service\/.*#/.test(id),
+    );
     expect(services.map(({ id }) => id)).toEqual([]);
   }
   return { pod, isKept, scenes, hasChanged: look.beats.some(({ actor }) => actor === 'user') };

@@ -9,6 +9,7 @@ import { flawsInPlay, type Observer } from '../../../../lessons/prove/proof.ts';
 import { ARCHITECTURE_PARTS, CHOSEN_PART } from '../../../../model/architecture.ts';
 import { switchPower } from '../../../../scene/kit/sheet/acts.ts';
 import { architectureView } from '../../../../scene/map/architecture/index.ts';
+import { onSlide } from '../../../lessons/guide/on-slide.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
 import type { Share } from './test-questions.ts';
 import { outputOf, watchUsers, withUsers } from './test-users.ts';
@@ -115,8 +116,8 @@ it('the slides take 45 minutes, and every component has one', () => {
 });
 
 it('the whole picture of every slide fits below the headline of a detour, with names of 20 px on the wall', () => {
-  const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true };
-  const focus = { only: shownAt(LECTURE, 0), guided, isLive: true };
+  const staging = onSlide();
+  const focus = { only: shownAt(LECTURE, 0), staging, isLive: true };
   for (const cluster of slides) {
     const {
       width,

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Beat } from '../../../../model/protocol/story.ts';
 import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { creationStageOf, hasOwnWorkload } from '../../../../scene/kit/creation.ts';
+import { includes } from '../../../../scene/kit/staging.ts';
 import { beatText } from '../../../../words/first-words.ts';
 import { useSession } from '../../../session/context.ts';
 import { chainStore } from '../../../session/narration/chain.ts';
@@ -26,10 +27,10 @@ const AtRest = (props: AtRestProps): ReactNode => <Verdict {...props} isScripted
 export function Sentence(): ReactNode {
   // Until then, only housekeeping happens, and the map does not draw that.
   const hasEvents = useMirror('frame', hasOwnWorkload);
-  const isInLab = useView(({ guided }) => guided?.isInLab);
+  const showsCreation = useView((view) => includes(view, 'creation'));
   const stage = useMirror('frame', (mirror) => {
     if (mirror.store.getState().ready && mirror.machineNames().length === 0) return 'none';
-    return isInLab ? creationStageOf(mirror) : undefined;
+    return showsCreation ? creationStageOf(mirror) : undefined;
   });
   const step = useStore(chainStore(useSession()), ({ chain, recounted }) => recounted?.[chain?.current ?? -1]);
   useSteps();

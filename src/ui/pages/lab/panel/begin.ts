@@ -15,7 +15,7 @@ import { showTerminal } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
 import { fetchFile } from '../../../kit/hosts/fetch-file.ts';
 import { readAnyFile } from '../../../kit/read-any-file.ts';
-import { guidanceAt } from '../../../lessons/guide/in-frame.ts';
+import { labStaging } from '../../../lessons/guide/in-frame.ts';
 import { markOwnFrom } from '../../../session/authorship.ts';
 import { createCluster } from '../../../session/cluster.ts';
 import { loadRun } from '../../../session/load-run.ts';
@@ -49,9 +49,8 @@ export async function settingsAt(address: string | undefined): Promise<LabSettin
   throw new SettingsError([TEXT.wrongSettings(address), ...read.mistakes.map(({ message }) => message)].join('\n'));
 }
 
-/** On bare machines, a cluster that is not up is the reader's task, and nobody is creating it. */
 const guideMap = ({ view }: Session, { bare }: ClusterOptions): void =>
-  view.setState({ guided: { ...guidanceAt(undefined), isInLab: !bare } });
+  view.setState({ ledBy: 'frame', staging: labStaging(Boolean(bare)) });
 
 export async function beginLab(session: Session, settings: LabSettings, address: string | undefined): Promise<void> {
   guideMap(session, optionsOf(settings));

@@ -9,7 +9,7 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { Backup } from '../../../kit/backup/backup.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
-import { guidanceAt } from '../../../lessons/guide/in-frame.ts';
+import { stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences, showTheme } from '../../../session/preferences.ts';
@@ -43,7 +43,7 @@ export async function openLab(site: LabSite): Promise<void> {
     },
   });
   const lab = labStore(session);
-  session.view.setState({ address: 'map', guided: guidanceAt(undefined), keepsLayers: true });
+  session.view.setState({ address: 'map', ledBy: 'frame', staging: stagingAt(undefined), keepsLayers: true });
   lab.setState({ page: site.page() });
   terminalsStore(session).subscribe(({ shown }, before) => {
     if (shown?.editor !== undefined && before.shown?.editor === undefined) lab.setState({ tab: 'terminal' });

@@ -16,7 +16,7 @@ export default function Shop() {
   const { mirror } = useSession();
   const now = useNow(250);
   const address = useView((state) => state.address);
-  const wrongPage = useView(({ guided }) => guided?.wrongPage);
+  const wrongPage = useView(({ staging }) => staging?.wrongPage);
   const [answers, setAnswers] = useState<Answers>();
   const isSlim = innerWidth < PHONE_WIDTH;
   const { width, height, boxes, queries = [] } = shopWindow(mirror, answers, isSlim, address, wrongPage);

@@ -2,7 +2,7 @@ import { lazy, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { type LessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
-import { guidanceOf } from '../../../../lessons/format/stop-picture.ts';
+import { stagingOf } from '../../../../lessons/format/stop-picture.ts';
 import { hasShopAt } from '../../../../lessons/format/tasks.ts';
 import { FIRST_VIEW, isLessonMap } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
@@ -54,7 +54,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const outage = useLesson(stopOf)?.outage;
   const symptom = useLesson(stopOf)?.goal?.symptom;
   const [picture, setPicture] = useState<HTMLElement | null>(null);
-  useGuidance(isWhole || isEarlier);
+  useStaging(isWhole || isEarlier);
   useWhole(isWhole);
   useTarget();
   const map = useMap(isWhole || isEarlier);
@@ -109,18 +109,22 @@ function SlowMotion({ notice }: { readonly notice: string }) {
 }
 
 /** Tells the stage which objects and controls the step has. `isAside`: the reader is looking at something else. */
-function useGuidance(isAside: boolean): void {
+function useStaging(isAside: boolean): void {
   const session = useSession();
   const stop = useLesson(stopOf);
   const isSilent = useLesson(isAsking);
   const crop = useCrop();
   useEffect(() => {
-    const guided = guidanceOf(stop);
     session.view.setState({
-      guided: { ...guided, touch: isSilent || isAside ? [] : guided.touch, isSilent, crop },
+      ledBy: 'task',
+      staging: stagingOf(stop, {
+        controls: { allowed: isSilent || isAside ? [] : undefined },
+        secrets: { answer: isSilent },
+      }),
+      memory: { crop },
       narrow: isAside ? undefined : narrowingOf(session),
     });
-    return () => session.view.setState({ guided: undefined, narrow: undefined });
+    return () => session.view.setState({ ledBy: undefined, staging: undefined, memory: undefined, narrow: undefined });
   }, [session, stop, isSilent, isAside, crop]);
 }
 

@@ -27,7 +27,7 @@ export function KeepCrop({ scene }: { readonly scene: Scene }): null {
   const crop = scene.live?.crop;
   useEffect(() => {
     // A picture that has just been opened is first drawn with the crop of the one before it.
-    const isOwn = session.view.getState().guided?.crop === known;
+    const isOwn = session.view.getState().memory?.crop === known;
     if (crop && isOwn && JSON.stringify(crop) !== JSON.stringify(known)) cropStore(session).setState({ address, crop });
   }, [session, address, crop, known]);
   return null;

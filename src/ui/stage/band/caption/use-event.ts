@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Caption } from '../../../../model/cluster.ts';
+import { includes } from '../../../../scene/kit/staging.ts';
 import { say } from '../../../../words/first-words.ts';
 import { useSession } from '../../../session/context.ts';
 import { useCaptions, useMirror } from '../../../session/selectors.ts';
@@ -15,8 +16,8 @@ export function useEvent(): Caption | undefined {
   const captions = useCaptions();
   const epoch = useMirror('frame', () => mirror.epoch);
   const newest = useMirror('frame', () => {
-    const { address, guided } = view.getState();
-    return newestOf(mirror.captions, mirror.now, address, guided?.isInLab);
+    const { address, staging } = view.getState();
+    return newestOf(mirror.captions, mirror.now, address, includes({ staging }, 'creation'));
   });
   const [held, setHeld] = useState({ caption: newest, epoch });
   // After a jump in time, what was still being read belongs to another moment.
