@@ -16,9 +16,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const ROW_SCRIPT = 'scripts/bench/row.ts';
 const ROWS =
   'A row is create, idle, idle-ha, experiments-shop, experiments-boutique, boutique-NAMESPACES, or NODESxPODSxSERVICES, ' +
-  'with app- or stateful- before it for pods that are not bare. ' +
-  '-idle after a row with pods measures ten idle minutes instead of their start, and @1.36 ' +
-  "after that chooses the working tree's version of Kubernetes.";
+  'with app- or stateful- before it for pods that are not bare. -idle after a row with pods measures ten idle minutes ' +
+  "instead of their start, and @1.36 after that chooses the working tree's version of Kubernetes.";
 const DEFAULT_ROWS = [
   ...['app-10x1000x1', 'app-200x4000x10', 'app-200x4000x10-idle', 'app-1000x20000x20', 'boutique-100'],
   ...['create', 'idle-ha', '200x4000x10'],
