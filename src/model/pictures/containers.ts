@@ -25,6 +25,8 @@ export interface WrittenFiles {
   readonly own?: readonly string[];
   /** By the name of the pod's volume, below its root. */
   readonly volumes: Readonly<Partial<Record<string, readonly string[]>>>;
+  /** The volumes to which something has been written since the running container started. */
+  readonly changed: readonly string[];
 }
 
 /** The API server keeps these times in whole seconds, so they can be off by less than one. */

@@ -43,6 +43,8 @@ export interface JobRun {
   readonly state: 'planned' | 'held' | 'skipped' | 'active' | 'complete' | 'failed' | 'deleted';
   /** Why it has failed, such as `BackoffLimitExceeded`. */
   readonly reason?: string;
+  /** As the Job counts them, which includes pods that were deleted before they had finished. */
+  readonly failedPods?: number;
   /** Oldest first. */
   readonly attempts: readonly JobAttempt[];
 }

@@ -122,6 +122,10 @@ function sparesSomePod(latest: readonly JudgedRequest[], backends: Backends): bo
 const foundNoPod = (request: JudgedRequest): boolean =>
   !isGood(request) && request.service !== undefined && request.pod === undefined;
 
+/** Its name was unknown, or its Service had no external address. */
+const foundNoAddress = ({ failure }: JudgedRequest): boolean =>
+  failure?.because === 'no-name' || failure?.because === 'no-address';
+
 /** The EndpointSlice follows a pod a moment later, and then the rules do. A story pauses in between. */
 function isStillRouted({ service, pod, routedBy }: JudgedRequest, backends: Backends): boolean {
   if (service === undefined) return false;
@@ -132,7 +136,7 @@ function isStillRouted({ service, pod, routedBy }: JudgedRequest, backends: Back
 /** Whether the latest request was answered, and no earlier failure could happen again. */
 function hasRecovered(past: readonly JudgedRequest[], backends: Backends): boolean {
   const isOver = (request: JudgedRequest, i: number): boolean => {
-    if (request.pod === undefined) return foundNoPod(request);
+    if (request.pod === undefined) return foundNoPod(request) || foundNoAddress(request);
     if (!isServing(backends.pod(request.pod))) return !isStillRouted(request, backends);
     if (request.isStoppedOnWay) return past.slice(i).some((one) => one.pod === request.pod && isGood(one));
     // The pod has been out of its Service since, was still starting, or has been repaired.

@@ -28,7 +28,7 @@ it('tells what a container has, and how it ran and was probed, across a restart'
   while (ask('containerRuns', WEB).length < 2 && cluster.now < 60_000) cluster.advance(500);
   const [first, second] = ask('containerRuns', WEB);
   expect([first?.end?.exitCode, second?.end]).toEqual([137, undefined]);
-  expect(ask('writtenFiles', WEB)).toEqual({ own: ['/tmp/ok'], volumes: { cache: ['/starts'] } });
+  expect(ask('writtenFiles', WEB)).toEqual({ own: ['/tmp/ok'], volumes: { cache: ['/starts'] }, changed: ['cache'] });
   expect(ask('containerContents', { ...WEB, variables: ['COLOUR', 'SIZE'], files: ['/cache/starts'] })).toEqual({
     variables: { COLOUR: 'red' },
     files: { '/cache/starts': 'red\nred\n' },

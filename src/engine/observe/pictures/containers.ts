@@ -58,12 +58,17 @@ function filesBelow(disk: Disk, root: string): string[] {
 
 export function writtenFiles({ kernel }: Inspected, about: ContainerName): WrittenFiles {
   const { runtime, kubelet, worker, running } = find(kernel, about);
-  if (runtime === undefined || kubelet === undefined || worker === undefined) return { volumes: {} };
+  if (runtime === undefined || kubelet === undefined || worker === undefined) return { volumes: {}, changed: [] };
   const volumes = (worker.pod.spec.volumes ?? []).flatMap((volume) => {
     const root = volume.emptyDir ? hostPathOf(worker, volume) : claimPathOf({ state: kubelet }, worker, volume);
-    return root === undefined ? [] : [[volume.name, filesBelow(runtime.files, root)] as const];
+    return root === undefined ? [] : { name: volume.name, root, files: filesBelow(runtime.files, root) };
   });
-  return { own: running && filesBelow(runtime.files, layerOf(running.id)), volumes: Object.fromEntries(volumes) };
+  const isNew = (path: string): boolean => (runtime.files.get(path)?.at ?? 0) >= (running?.startedAt ?? Infinity);
+  return {
+    own: running && filesBelow(runtime.files, layerOf(running.id)),
+    volumes: Object.fromEntries(volumes.map(({ name, files }) => [name, files])),
+    changed: volumes.filter(({ root, files }) => files.some((file) => isNew(root + file))).map(({ name }) => name),
+  };
 }
 
 export function filesOnNode({ kernel }: Inspected, { node, path }: QuestionOf<'filesOnNode'>): string[] | null {

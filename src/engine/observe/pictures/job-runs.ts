@@ -47,6 +47,7 @@ export function jobRuns(cluster: Inspected, { key }: QuestionOf<'jobRuns'>): Job
       endedAt: timeOf(end?.lastTransitionTime) ?? (isRemoval ? at : undefined),
       state: end ? (end.type === 'Complete' ? 'complete' : 'failed') : isRemoval ? 'deleted' : 'active',
       reason: end?.reason,
+      failedPods: job.status?.failed,
       attempts: attemptsOf(pods.filter(({ object }) => controllerOf(object)?.uid === job.metadata.uid)),
     };
   });

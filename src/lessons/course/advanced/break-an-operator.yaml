@@ -148,9 +148,8 @@ files:
           volumes: [{ name: code, configMap: { name: cost-saver } }]
 stops:
   - name: A missing permission
-    view: idea/cluster
-    show: [workers, users, objects]
-    objects: [used]
+    view: idea/replicas/Shop/default/berlin
+    shop: true
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1

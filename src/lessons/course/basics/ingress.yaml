@@ -57,7 +57,7 @@ files:
 stops:
   - name: Nobody is at the door
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, workloads, services]
     objects: [used]
     speed: 5
     prepare:

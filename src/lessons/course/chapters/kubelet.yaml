@@ -146,6 +146,8 @@ stops:
     shop: false
     prepare:
       - heal: all
+      - wait: { rules: shop }
+      - sleep 6
       - wait: [{ pods: app=shop, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
     assumes: { intro: [shop, nodes], say: [nodes] }
     intro: The shop has recovered. Every ten seconds the kubelet also tells the API server that it is alive. That is its heartbeat.

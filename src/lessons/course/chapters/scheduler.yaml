@@ -182,6 +182,7 @@ stops:
       - kubectl delete pod stock --ignore-not-found
       - kubectl scale deployment shop --replicas=2
       - wait: { pods: app=shop, are: ready, count: 2 }
+      - sleep 10
     assumes: { intro: [shop, nodes, placement], say: [nodes, placement] }
     intro: The shop now has a pod on each node. Before maintenance you close a node, which is called cordoning. We then add a third pod.
     question:

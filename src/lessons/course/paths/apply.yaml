@@ -45,7 +45,6 @@ stops:
     say: The scheduler assigned each pod to a node. Not even a second has passed.
 
   - name: From object to process
-    view: idea/replicas/Deployment/default/web
     show: [kubectl, apiserver, etcd, controller-manager, scheduler, workers, kubelet, containerd, cni]
     intro: Three pods have a node, and still nothing runs.
     question:
@@ -74,7 +73,6 @@ stops:
     say: Each kubelet saw a pod assigned to its own node, and started it. Most of the time went into pulling the image.
 
   - name: Endpoints and rules
-    view: idea/cluster
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, kube-proxy]
     until: { rules: web, count: 3 }
     say: The ready pods are the Service’s endpoints, and kube-proxy has turned them into rules on every node.

@@ -17,7 +17,7 @@ stops:
       - kubectl uncordon kind-worker2 kind-worker3
       - kubectl create service nodeport web --tcp=80:80 --node-port=30080
     view: idea/cluster
-    show: [workers, services]
+    show: [workers, services, users]
     intro: The only pod runs on kind-worker. Its Service has the node port 30080, and users call that port on kind-worker2.
     question:
       ask: A request comes to the node port of a node that has no such pod. What happens?

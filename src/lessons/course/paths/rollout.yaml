@@ -77,8 +77,10 @@ stops:
   - name: Not one lost
     view: idea/shutdown/Deployment/default/web
     prepare:
+      # The picture leaves out a pod that had no requests before its deletion, once that is half a minute ago.
+      - sleep 11
       - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
-      - sleep 30
+      - sleep 50
       - users: { to: Service/default/web, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     intro: The pods now pause for five seconds.

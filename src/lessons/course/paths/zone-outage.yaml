@@ -147,7 +147,10 @@ stops:
     buttonAt: zone/zone-b
     do:
       - heal: all
-    until: [{ pods: app=spread, are: ready, count: 18 }, { pods: all, are: leaving, count: 0 }]
+    until:
+      - { pods: app=spread, are: ready, count: 18 }
+      - { pods: all, are: leaving, count: 0 }
+      - { objects: Node, where: { spec.taints: '*' }, count: 0 }
     say: The six waiting pods of `spread` start in zone-b. `plain` stays in the other two zones, so the next outage may take half of it.
 
   - name: Most of a zone

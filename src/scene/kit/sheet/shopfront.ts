@@ -125,7 +125,9 @@ export function addBrowser(
 ): void {
   const isBad = request !== undefined && !isGood(request);
   const page = request && pageOf(request);
-  const node = sheet.state.object<Pod>(request?.pod ?? '')?.spec.nodeName;
+  // A request that is lost on its way is no fault of the node at its end.
+  const isLostOnWay = request?.end === 'lost' && request.failure?.because !== 'no-power';
+  const node = isLostOnWay ? undefined : sheet.state.object<Pod>(request?.pod ?? '')?.spec.nodeName;
   const version = SIGNATURE.exec(bodyOf(request))?.[1];
   const source =
     footer === 'version'

@@ -122,10 +122,16 @@ export function senderName(at: Point, sender: string, options: TextOptions): Ret
 export const urlOf = ({ host, port, path, isTls }: PastRequest): string =>
   `${isTls ? 'https://' : ''}${host}${port === (isTls ? 443 : 80) ? '' : `:${port}`}${path === '/' ? '' : path}`;
 
+/** Its sender has got no address for the name, whether DNS does not know it or does not answer. */
+export const hasNoAddress = ({ failure, names, lookUp, isKept }: PastRequest): boolean =>
+  failure?.because === 'no-name' || (names !== undefined && !isKept && !lookUp?.records.length);
+
 /** What the sender sees. */
-export function resultOf({ status, failure, end }: PastRequest): string {
+export function resultOf(request: PastRequest): string {
+  const { status, failure, end } = request;
   if (status !== undefined) return TRAFFIC.status(String(status));
-  return failure?.because === 'no-name' ? TRAFFIC.unknownHost : end === 'lost' ? TRAFFIC.timedOut : TRAFFIC.refused;
+  if (end === 'lost' && failure?.because !== 'no-name') return TRAFFIC.timedOut;
+  return hasNoAddress(request) ? TRAFFIC.unknownHost : TRAFFIC.refused;
 }
 
 /** Sends the same requests to another address: a stream goes on, and a pod's command is typed again. */

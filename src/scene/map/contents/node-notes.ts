@@ -2,7 +2,9 @@
 
 import type { Node } from '../../../model/api/generated/types.ts';
 import { groupBy } from '../../../model/lists.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
+import type { Fault } from '../../../model/state/faults.ts';
 import { LINK_FAULTS } from '../../../model/state/links.ts';
 import { BAD, FAINT, SOFT, WARN } from '../../kit/colours.ts';
 import { verdictOnNode } from '../../kit/node-verdicts.ts';
@@ -58,11 +60,12 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
   if (machine === undefined) return [{ words: TEXT.node.missing, colour: BAD }];
   const notes: Note[] = [];
   const ofNetwork = state.faults.flatMap(({ fault }) =>
-    machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault.kind : [],
+    machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault : [],
   );
+  const cuts = ofNetwork.filter(({ kind }) => kind === 'partition');
   if (machine.powered && isCutOff(state, node))
     notes.push({ words: TEXT.node.isCutOff, short: TEXT.node.isCutOffShort, colour: BAD });
-  else if (ofNetwork.includes('partition')) notes.push({ words: TEXT.causes['wire-cut'], colour: BAD });
+  else if (cuts.length > 0) notes.push(cutNote(state, cuts));
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   const isUp = machine.powered && !isBooting(state, node);
   const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
@@ -75,6 +78,19 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
     if (!hasRecords) notes.push({ words: 'NotReady', colour: BAD });
   } else if (colour !== FAINT && (machine.powered || !isRegistered)) notes.push({ words: word, colour });
   return notes;
+}
+
+/** Names the other side of the cuts, if that is one machine or one component. */
+function cutNote(state: ClusterState, cuts: readonly Fault[]): Note {
+  if (cuts.some(({ to }) => to === undefined)) return { words: TEXT.causes['wire-cut'], colour: BAD };
+  const nameOf = (side: string): string => {
+    const machine = state.machine(side);
+    if (machine === undefined) return componentOf(side);
+    return machine.role === 'etcd' ? 'etcd' : shortNodeName(state, side);
+  };
+  const [name, other] = new Set(cuts.flatMap(({ to }) => to ?? []).map(nameOf));
+  const short = TEXT.node.hasCutLink;
+  return { words: name && other === undefined ? TEXT.node.isCutOffFrom(name) : short, short, colour: BAD };
 }
 
 export function taintsOf(nodes: readonly Node[]): Note | undefined {

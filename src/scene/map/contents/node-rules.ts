@@ -141,7 +141,9 @@ export function spelledOut(
   const all = [...now, ...removed].sort();
   const shown = fewOf(all, all.length > most || now.length === 0 ? most - 1 : most, (ip) => stateOf(ip) !== 'right');
   const lines = shown.map((ip): RuleLine => {
-    const percent = 100 / (now.includes(ip) ? now : then).length;
+    // With the share that it had, the lines would add up to more than all requests.
+    if (!now.includes(ip)) return { wordings: [ip], state: 'removed' };
+    const percent = 100 / now.length;
     const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
     return { wordings: [`${share} → ${ip}`, `${share} ${ip}`, ip], state: stateOf(ip) };
   });

@@ -48,7 +48,10 @@ export function titleOf({
 /** How many of its pods are ready, or whatever status its kind has instead. */
 export function statusOf(state: ClusterState, row: Row): Note & { readonly short: string } {
   const isWorkload = row.apps[0]?.key === row.id;
-  const { short, long, counts, isBad } = (isWorkload && summaryOf(state, row.object)) || summaryOfPods(row);
+  // A bare pod that has ended leaves nothing to count.
+  const hasEnded = row.object.kind === 'Pod' && row.folded === undefined && !row.pods.some(isActive);
+  const { short, long, counts, isBad } =
+    ((isWorkload || hasEnded) && summaryOf(state, row.object)) || summaryOfPods(row);
   if (row.object.kind === 'CronJob' && !(row.object as CronJob).spec.suspend)
     return { words: TEXT.row.schedule(long), short, colour: SOFT };
   const isShort = counts?.of === 'ready' && counts.actual < counts.desired;

@@ -1,7 +1,7 @@
 /** Each node's rule for each Service has a dot for each pod that it leads to. One of them is spelled out. */
 
 import { isReady } from '../../../model/api/conditions.ts';
-import type { Service } from '../../../model/api/generated/types.ts';
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { ageText } from '../../kit/api-time.ts';
@@ -76,12 +76,14 @@ export function addRules(map: MapDrawing, ways: readonly WayIn[]): void {
   if (opened && layout.top.rule) addCard(map, opened.rule, opened.column, layout.top.rule, ways);
 }
 
-/** That of the selected node, or one that is out of date, or else that of the node at which the users enter. */
+/** That of the selected node, or one that is out of date, or else that of the node at which the users enter or run. */
 function openedRule(
   { sheet, contents }: MapDrawing,
   columns: readonly PlacedColumn[],
 ): { rule: NodeRule; column: PlacedColumn } | undefined {
-  const { service, way } = contents;
+  const { service, way, users } = contents;
+  const from = users?.spec.from ?? '';
+  const origin = sheet.state.object<Pod>(from)?.spec.nodeName ?? from;
   const rules = columns.flatMap((column) => {
     const rule = service && column.node !== undefined && ruleOn(sheet.state, column.node, service);
     return rule ? { rule, column } : [];
@@ -90,6 +92,7 @@ function openedRule(
     rules.find(({ rule }) => isSelected(sheet, `Node//${rule.node}`)) ??
     rules.find(({ rule }) => rule.staleSince !== undefined) ??
     rules.find(({ rule }) => way?.nodes.includes(rule.node) && !way.isBalanced) ??
+    rules.find(({ rule }) => rule.node === origin) ??
     rules.at(-1)
   );
 }

@@ -7,7 +7,7 @@ export const STATES: States = {
     reader
       .example()
       .set('url', 'shop.test/apiary')
-      .until(/shop matches.*whole words only.*200 OK from shop/),
+      .until(/shop matches.*whole segments only.*200 OK from shop/),
   'no controller': (reader) => reader.example('absent').until(/No Ingress controller.*refused/),
   'the controller is installed': (reader) =>
     reader

@@ -148,10 +148,9 @@ function addRole(sheet: Sheet, { permit, namespace, isChecked }: Check, link: Li
     },
   );
   const foot = point(card.x + 62, bottom(card) - sheet.by(22, 18));
-  if (!isChecked || (permit !== undefined && !grants)) {
-    if (home) sheet.add(`home/${i}`, text(foot, TEXT.keptIn(home), { ...style, colour: SOFT }));
-    return;
-  }
+  if (!isChecked && home) sheet.add(`home/${i}`, text(foot, TEXT.keptIn(home), { ...style, colour: SOFT }));
+  // Once one role allows the request, the others do not matter.
+  if (!isChecked || (permit !== undefined && !grants)) return;
   const finding = grants ? 'grants' : holds ? 'lacks' : link.binding === undefined ? 'unbound' : 'elsewhere';
   sheet.add(`finding/${i}`, [
     (grants ? tick : cross)(shifted(foot, -30), 13),

@@ -45,7 +45,10 @@ export function addCalculation(
   const reason = reasonOf(scaler, stage, sheet.isNarrow);
   const window = object.spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? USUAL_WINDOW_SECONDS;
   const isShortened = stage === 'holding' && window < USUAL_WINDOW_SECONDS;
-  const remark = isShortened ? TEXT.holdsShortly(count, left) : TEXT.remark(stage, count, left);
+  // The highest of its recent recommendations counts, also on the way up.
+  const isForEarlier = stage === 'up' && desired > Math.max(recommended, least);
+  const usual = isForEarlier ? TEXT.addsForEarlier(count) : TEXT.remark(stage, count, left);
+  const remark = isShortened ? TEXT.holdsShortly(count, left) : usual;
   const result =
     proposal === undefined || stage === 'measuring'
       ? ''

@@ -200,9 +200,9 @@ function addCopy(sheet: Sheet, setting: Setting, copy: Copy, area: Rect): void {
         size: sheet.by(23, BODY),
         isBold: true,
       }),
-      text(point(x, area.y + by(52, 84, 43)), setting.key === '' ? (name ? `${name}*` : 'envFrom') : name, {
+      text(point(x, area.y + by(52, 84, 43)), setting.key === '' ? (name ? `${name}*` : TEXT.eachKey) : name, {
         width,
-        isMono: true,
+        isMono: name !== '',
         isName: true,
         colour: SOFT,
       }),

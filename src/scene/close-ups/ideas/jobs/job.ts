@@ -131,10 +131,10 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
 }
 
 /** How long a run that has ended took, and how many failures it had to make up for. */
-export const tookWords = ({ attempts, endedAt = 0 }: JobRun): string =>
+export const tookWords = ({ attempts, endedAt = 0, failedPods = 0 }: JobRun): string =>
   TEXT.withFailures(
     pauseWords(endedAt - (attempts[0]?.from ?? 0)),
-    attempts.filter(({ state }) => state === 'failed').length,
+    Math.max(failedPods, attempts.filter(({ state }) => state === 'failed').length),
   );
 
 const MOST_SLOTS = 7;

@@ -44,9 +44,8 @@ export function files(
   ];
 }
 
-/** The container has been replaced, and the reader has written nothing to this place since. */
-export const hasOutlived = (sheet: Sheet, { own }: Places, { path }: Directory): boolean =>
-  isFresh(own) && sheet.choice(`written/${path}`) !== own.id;
+/** The container has been replaced, and nothing has been written to this place since. */
+export const hasOutlived = ({ own }: Places, { isChanged }: Directory): boolean => isFresh(own) && !isChanged;
 
 export const isRunning = ({ own, pod }: Places): boolean =>
   own.files !== undefined && pod.metadata.deletionTimestamp === undefined;
@@ -59,7 +58,7 @@ export function addWriting(sheet: Sheet, places: Places, id: string, at: Point, 
     `write/${id}`,
     shifted(at, 62),
     '',
-    { do: 'acts', ...attemptOf(act), choices: { [`written/${path}`]: places.own.id } },
+    { do: 'acts', ...attemptOf(act) },
     { glyph: GLYPHS.plus, label: TEXT.write(path) },
   );
 }

@@ -131,7 +131,7 @@ function addPlace(sheet: Sheet, places: Places, kind: 'own' | 'scratch', area: R
         at,
         place,
         width,
-        kind === 'scratch' && hasOutlived(sheet, places, place),
+        kind === 'scratch' && hasOutlived(places, place),
         kind === 'own' ? TEXT.onlyImage : undefined,
       ),
       kind === 'own' &&

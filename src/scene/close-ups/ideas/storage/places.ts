@@ -20,6 +20,8 @@ export interface Directory {
   readonly files: readonly string[] | undefined;
   /** It has taken the place of an earlier one, whose files have gone with it. */
   readonly isSuccessor: boolean;
+  /** It is a volume that has been written to since the container started. */
+  readonly isChanged?: boolean;
 }
 
 /** A place in the pod, with the ids of its own box and of the one that it has replaced. */
@@ -117,11 +119,15 @@ export function placesOf(sheet: Sheet): Places | undefined {
       path: scratch.path,
       files: written?.volumes[scratch.name],
       isSuccessor: isNewPod,
+      isChanged: written?.changed.includes(scratch.name),
       id: `folder/${uid}`,
       formerId: former && `folder/${former.uid}`,
     },
     claimed: claimed?.claim
-      ? claimedOf(sheet, pod, claimed.claim, claimed.path, written?.volumes[claimed.name])
+      ? {
+          ...claimedOf(sheet, pod, claimed.claim, claimed.path, written?.volumes[claimed.name]),
+          isChanged: written?.changed.includes(claimed.name),
+        }
       : undefined,
   };
 }

@@ -57,7 +57,7 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
         isBold: true,
         colour: isDoomed ? WARN : INK,
       }),
-      files(sheet, middle, claimed, width, hasOutlived(sheet, places, claimed)),
+      files(sheet, middle, claimed, width, hasOutlived(places, claimed)),
     ],
     { area, label: `${TEXT.disk}, PersistentVolume`, selects: volume && { type: 'object', key: keyIn(volume) } },
   );
