@@ -126,15 +126,16 @@ function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isM
   };
   const flaws: Flaw[] = [];
 
-  const conditions = leavesOf((stop.tasks ?? []).flatMap(({ until }) => until));
-  const asksForText = conditions.every(({ output, ran, logs }) => (output ?? ran ?? logs) !== undefined);
+  const conditions = leavesOf(stop.tasks?.flatMap(({ until }) => until) ?? (stop.do && stop.until) ?? []);
+  const asksForText =
+    conditions.length > 0 && conditions.every(({ output, ran, logs }) => (output ?? ran ?? logs) !== undefined);
   const hasChanged = changed.length > 0 || new Set(moments.map(({ faults }) => faults)).size > 1;
   // A goal with a `symptom` has that command's output above its picture, and the proof of the goal sees it change.
   const hasEffect = stop.goal ? stop.goal.symptom === undefined : hasChanged && !asksForText;
   if (hasEffect && new Set(pictures.map(({ look }) => look)).size === 1)
     flaws.push(['view', `On ${device}, the picture looks the same after the solution.`]);
   // Which objects matter is the secret of a goal.
-  if (stop.goal || !stop.tasks) return flaws;
+  if (stop.goal || !(stop.tasks ?? stop.do)) return flaws;
 
   // A list without `used` is the author's own choice, with which a puzzle can hide its culprit.
   const isChosen = listed.length > 0 && !listed.includes('used') && !listed.includes('all');

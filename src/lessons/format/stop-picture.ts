@@ -41,6 +41,7 @@ export const stagingOf = (stop: Stop | undefined, ...more: readonly Staging[]): 
   besideTask(
     stop && isWorkedOn(stop) ? controlsOf(stop) : [],
     { parts: { hints: stop?.nudge === true, chart: stop?.outage === undefined }, wrongPage: stop?.wrongPage },
+    { secrets: { causes: stop?.exam !== undefined } },
     ...more,
   );
 

@@ -104,6 +104,8 @@ export interface Controls {
 export interface Secrets {
   /** A question is open, which the picture's sentence or another of its modes might answer. */
   readonly answer?: boolean;
+  /** In an exam, the map and the Apps view show how things are doing, but not why. */
+  readonly causes?: boolean;
   /** What was done before this time has prepared an exercise, and would give it away. */
   readonly before?: number;
 }

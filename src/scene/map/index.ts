@@ -9,7 +9,7 @@ import type { Scene, View } from '../kit/scene.ts';
 import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL } from '../kit/sheet/type.ts';
-import { includes, roomAround } from '../kit/staging.ts';
+import { includes, roomAround, secretsIn } from '../kit/staging.ts';
 import { type Contents, contentsOf, type Wanted } from './contents/index.ts';
 import { drawMap, FILLING } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
@@ -32,6 +32,7 @@ export function wantedAt(view: string, state: ClusterState, focus: Focus): Wante
   if (includes(focus, 'extras') || (includes(focus, 'system') && !only)) parts.add('system');
   if (includes(focus, 'steppers')) parts.add('steppers');
   if (includes(focus, 'creation')) for (const part of partsOfCreation(state)) parts.add(part);
+  if (secretsIn(focus).causes && parts.delete('causes')) parts.add('status');
   // Opening a panel changes nothing on a steady map.
   if ((hasPanel && !isSteady) || staging?.controls?.areTyped) parts.add('full-names');
   // The users' corner offers to send them. Where nobody could, it would only say that there are none.

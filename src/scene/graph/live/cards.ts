@@ -1,4 +1,5 @@
 /** Gives each part's card what the running cluster knows about it. */
+import { secretsIn } from '../../kit/staging.ts';
 import type { Ingress, Role, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { namespaceWith } from '../../../model/apps/broken-calls.ts';
@@ -81,7 +82,7 @@ function objectCard(context: CardContext, part: Part, object: KubernetesObject):
       ...emphasisOf(
         context,
         part.id,
-        problems.some(({ isCertain }) => isCertain),
+        !secretsIn(context.focus).causes && problems.some(({ isCertain }) => isCertain),
       ),
     },
     body: [

@@ -1,4 +1,5 @@
 /** The small blocks that can be selected or pressed. */
+import { secretsIn } from '../../kit/staging.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT, WARN } from '../../kit/colours.ts';
 import { type ButtonOptions, button, CARD } from '../../kit/drawing/boxes.ts';
@@ -77,7 +78,8 @@ export function chipBlock(
   return { ...stack([block], 0, 2), width: Math.min(width, block.width) };
 }
 
-export function problemBlock(context: AppsContext, { key, says, isCertain }: Problem, width: number): Block {
+export function problemBlock(context: AppsContext, { key, says, isCertain }: Problem, width: number): Block | false {
+  if (secretsIn(context.focus).causes) return false;
   const colour = isCertain ? BAD : WARN;
   const behaviour = { ...objectBehaviour(context, key, []), id: `problem/${key}`, label: says, tooltip: says };
   return boxed(

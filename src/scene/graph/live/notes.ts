@@ -1,4 +1,5 @@
 /** What is said around a workload: what steers or guards it, and what its pods need. */
+import { secretsIn } from '../../kit/staging.ts';
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type * as Api from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
@@ -124,7 +125,8 @@ function rolesOf({ store }: AppsContext, account: string): string {
 }
 
 /** What it names and does not exist. */
-export function missingOf({ state, store }: AppsContext, object: KubernetesObject, app?: App): Chip[] {
+export function missingOf({ state, store, focus }: AppsContext, object: KubernetesObject, app?: App): Chip[] {
+  if (secretsIn(focus).causes) return [];
   // Helm deletes what a hook has needed once that has succeeded.
   if (object.metadata.annotations?.['helm.sh/hook'] && (object as Api.Job).status?.succeeded) return [];
   const pods = app?.sample ?? [];

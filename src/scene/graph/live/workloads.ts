@@ -73,7 +73,7 @@ export function workloadCard(context: CardContext, part: Part, app: App): Card {
       ...[...missingOf(context, object, app), ...chips].map((one) => chipBlock(context, one, width, key)),
       ...problems.map((one) => problemBlock(context, one, width)),
     ];
-    return [...all, (isOpen || all.length > 0) && gap(4)];
+    return [...all, (isOpen || all.some(Boolean)) && gap(4)];
   };
   const storage = includes(focus, 'extras') && storageOf(context, app);
   const bars = closedBars(context, services, app);

@@ -1,5 +1,6 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
+import { includes } from '../../kit/staging.ts';
 import type { Lease, Service } from '../../../model/api/generated/types.ts';
 import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
@@ -12,6 +13,7 @@ import { foremost, replicasOf } from '../../kit/status.ts';
 import type { Parts } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { COMPONENT_NAMES, type Component, outageOf } from './components.ts';
+import { upgradedServerOf } from './versions.ts';
 import { clockText } from './waits.ts';
 
 export interface Member {
@@ -56,7 +58,7 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const cloud = parts.has('cloud') ? replicasOf(state, 'cloud')[0] : undefined;
   const isAskedFor =
     parts.has('absent') ||
-    (isEmpty && parts.has('system')) ||
+    (isEmpty && parts.has('system') && (includes(focus, 'extras') || includes(focus, 'creation'))) ||
     (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
   const hasManager = parts.has('cloud') && (isAskedFor || replicasOf(state, CLOUD_CONTROLLER).length > 0);
   const [balancer] = replicasOf(state, 'load-balancer');
@@ -187,7 +189,8 @@ function whileStarting(member: Member): Member {
 
 function sayingsOf(state: ClusterState, component: Component, outage: string | undefined): string[] {
   if (component === 'apiserver') {
-    if (outage === undefined) return [TEXT.plane.knows];
+    const host = foremost(replicasOf(state, component))?.host ?? '';
+    if (outage === undefined) return [upgradedServerOf(state, host) ?? TEXT.plane.knows];
     const time = clockText(Math.floor((state.now - lastRenewal(state)) / 1000));
     return [TEXT.plane.frozen(outage, time), outage];
   }

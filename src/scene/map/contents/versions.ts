@@ -1,4 +1,6 @@
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { groupBy } from '../../../model/lists.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { BRAND, SOFT } from '../../kit/colours.ts';
 import type { Note } from './notes.ts';
 import type { RegisteredNodes } from './registered.ts';
@@ -12,6 +14,15 @@ const newestFirst = (one: string, other: string): number => other.localeCompare(
 export function upgradeTargetOf(registered: RegisteredNodes, machines: readonly string[]): string | undefined {
   const versions = [...new Set(versionsOf(registered, machines))];
   return versions.length > 1 ? versions.sort(newestFirst)[0] : undefined;
+}
+
+/** The version of a machine's API server, while some kubelet has another one. kubeadm upgrades the API server first. */
+export function upgradedServerOf(state: ClusterState, host: string): string | undefined {
+  const image = state.object<Pod>(`Pod/kube-system/kube-apiserver-${host}`)?.spec.containers[0]?.image;
+  const version = /:(v[\d.]+)$/.exec(image ?? '')?.[1];
+  const isOther = (name: string): boolean =>
+    (state.object<Node>(`Node//${name}`)?.status?.nodeInfo?.kubeletVersion || version) !== version;
+  return version !== undefined && state.machineNames().some(isOther) ? version : undefined;
 }
 
 /** What a screen reader says of some nodes' versions, which is nothing while all nodes have the same. */

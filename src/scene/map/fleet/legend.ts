@@ -39,8 +39,8 @@ export function addLegend(
       (entry) => bottom(entry.area) <= bottom(area),
     );
   const whole = place(entries);
-  const placed =
-    whole.length === entries.length ? whole : place(entries.map((one) => ({ ...one, words: one.short ?? one.words })));
+  const fits = whole.length === entries.length && entries.every(({ words }) => INDENT + widthOf(words) <= area.width);
+  const placed = fits ? whole : place(entries.map((one) => ({ ...one, words: one.short ?? one.words })));
   const drawing = placed.map(({ look, words, area: own }) => [
     tileMarks(look, LINE, own),
     text(point(own.x + INDENT, own.y + LINE / 2), words, {
