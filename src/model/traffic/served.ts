@@ -136,7 +136,8 @@ function isStillRouted({ service, pod, routedBy }: JudgedRequest, backends: Back
 /** Whether the latest request was answered, and no earlier failure could happen again. */
 function hasRecovered(past: readonly JudgedRequest[], backends: Backends): boolean {
   const isOver = (request: JudgedRequest, i: number): boolean => {
-    if (request.pod === undefined) return foundNoPod(request) || foundNoAddress(request);
+    if (foundNoAddress(request)) return true;
+    if (request.pod === undefined) return foundNoPod(request);
     if (!isServing(backends.pod(request.pod))) return !isStillRouted(request, backends);
     if (request.isStoppedOnWay) return past.slice(i).some((one) => one.pod === request.pod && isGood(one));
     // The pod has been out of its Service since, was still starting, or has been repaired.

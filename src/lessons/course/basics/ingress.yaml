@@ -57,7 +57,7 @@ files:
 stops:
   - name: Nobody is at the door
     view: idea/cluster
-    show: [workers, users, workloads, services]
+    show: [workers, users, workloads, objects]
     objects: [used]
     speed: 5
     prepare:

@@ -82,12 +82,15 @@ export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   // A row looks up its settings by name, which also finds those that a lesson has left out.
   const isListed = (key: string): boolean =>
     includes(focus, 'context') || state.keysOfKind(splitKey(key).kind).includes(key);
-  const shows = (key: string): boolean =>
-    isListed(key) &&
-    !isSystemKey(key) &&
+  // A lesson that names `workloads` beside `objects` is about an add-on, whose settings would only crowd the map.
+  const isAboutAddOn = namesIn(sheet)?.includes('workloads') === true;
+  const isSubject = (key: string): boolean =>
+    focus.points?.includes(key) === true || (isAboutAddOn && addOns.some((app) => app.key === key));
+  const isOwn = (key: string): boolean =>
     !OF_THE_CLUSTER.test(key) &&
     !theirs.has(splitKey(key).namespace) &&
     !(parts.has('all-objects') && (isOfGateway(key) || addOns.some((app) => app.key === key)));
+  const shows = (key: string): boolean => isListed(key) && !isSystemKey(key) && (isOwn(key) || isSubject(key));
   // The scheduler places the first pod while the last is being created. A lesson shows that only in its next step.
   const { fact, objects = [], to = 0 } = focus.step ?? {};
   const isMaking = isOwnStory && fact?.say === 'pods-made' && state.now <= to;
