@@ -150,7 +150,8 @@ function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isM
   const used = [...listed, ...moments.flatMap((moment) => moment.used)];
   const own = new Set(moments.flatMap(({ objects }) => [...objects.keys()]));
   const unused = [...drawn].filter((key) => own.has(key) && splitKey(key).namespace !== '' && !isAmong(used, key));
-  if (isMap && unused.length > 0)
+  // What `do` leaves alone may be the point of its stop, as with an app that keeps running during an upgrade.
+  if (isMap && stop.tasks && unused.length > 0)
     flaws.push(['objects', `On ${device}, the map has what the stop does not use: ${unused.join(', ')}`]);
   return flaws;
 }

@@ -22,6 +22,8 @@ const BEAD = 9;
 const TIGHTEST = 15;
 /** Fewer requests than this are no queue yet. */
 export const QUEUE = 6;
+/** So many pods say the same trouble in words. */
+const MOST_TOLD = 3;
 const BAD_TROUBLES: readonly Trouble[] = ['killed', 'outOfMemory', 'evicted', 'crashed', 'down', 'missing', 'pending'];
 
 /** `area` begins where the pipes part. Returns the place below the last pod. */
@@ -64,7 +66,7 @@ export function addQueues(sheet: Sheet, app: App, crowd: Crowd, rows: readonly R
     );
     const above = { width: front - start + 16, align: 'end', isBold: true } as const;
     const caption = point(front + BEAD, y - Math.min(30, pitch / 2));
-    const isTold = rows.slice(0, i).filter((one) => one.trouble === trouble).length < 2;
+    const isTold = rows.slice(0, i).filter((one) => one.trouble === trouble).length < MOST_TOLD;
     const tone =
       trouble && BAD_TROUBLES.includes(trouble)
         ? 'bad'

@@ -48,9 +48,10 @@ function draw(sheet: Sheet): void {
   );
   const latest = known.at(-1);
   // After the reader's change, a pod with the earlier setting ends first.
-  const isOutdated =
-    wasTried(sheet, 'wait') && latest !== undefined && latest.sleepSeconds !== sleepOf(container) && !latest.wasKilled;
-  const present = isOutdated || (isReplacing && latest?.exitedAt !== undefined) ? undefined : latest;
+  const hasOtherPause = latest !== undefined && latest.sleepSeconds !== sleepOf(container) && !latest.wasKilled;
+  const isOutdated = hasOtherPause && wasTried(sheet, 'wait');
+  const isOfEarlierStop = hasOtherPause && latest.deletedAt < (sheet.focus.commandsFrom ?? 0);
+  const present = isOutdated || isOfEarlierStop || (isReplacing && latest?.exitedAt !== undefined) ? undefined : latest;
   // A figure has time for one race: the first, or one that has cost more.
   const shown = sheet.choice('pod') === 'worst' ? fittest(known, (one) => 1 + lostOf(one)) : present;
   const [next] = pods;
