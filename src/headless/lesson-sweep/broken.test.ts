@@ -13,6 +13,7 @@ const TARGETS = {
   button: ['paths/control-plane-down', ({ buttonAt }) => buttonAt],
   policy: ['basics/network-policy', ({ tasks }) => tasks],
   release: ['basics/rolling-updates', ({ tasks }) => tasks],
+  deed: ['chapters/service', (stop) => stop.do],
   goal: ['challenges/wrong-port', ({ goal }) => goal],
 } satisfies Record<string, [string, (stop: Stop) => unknown]>;
 
@@ -35,6 +36,8 @@ it.each<[keyof typeof TARGETS, string, RegExp, Change]>([
   ['policy', 'objects', /does not use: .*ConfigMap\/default\/shop-config/, () => ({ objects: undefined })],
   ['policy', 'view', /lacks what the solution changes: NetworkPolicy/, () => ({ show: ['workers', 'users'] })],
   ['release', 'view', /looks the same after the solution/, () => ({ show: ['workers', 'users', 'objects'] })],
+  ['deed', 'view', /lacks what the solution changes: Service/, () => ({ view: 'idea/cluster', show: ['workers'] })],
+  ['button', 'view', /looks the same after the solution/, () => ({ show: ['workers'], buttonAt: undefined })],
   ['goal', 'view', /A map says what is wrong/, () => ({ view: 'machines' })],
   ['goal', 'view', /does not show the symptom/, () => ({ view: 'idea/jobs' })],
   ['goal', 'goal.cause.look', /points at nothing/, withCause([])],

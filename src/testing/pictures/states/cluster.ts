@@ -34,7 +34,7 @@ export const STATES: States = {
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube-proxy.*kubelet.*runtime/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube- ?proxy.*kubelet.*runtime/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')
