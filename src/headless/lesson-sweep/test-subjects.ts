@@ -137,6 +137,9 @@ function flawsOn(device: string, moments: readonly Moment[], { stop, listed, isM
   // Which objects matter is the secret of a goal.
   if (stop.goal || !(stop.tasks ?? stop.do)) return flaws;
 
+  // With `do`, a close-up may show only the effect of a write, and a cluster that is created writes many objects itself.
+  if (!stop.tasks && (!isMap || moments[0]?.objects.size === 0)) return flaws;
+
   // A list without `used` is the author's own choice, with which a puzzle can hide its culprit.
   const isChosen = listed.length > 0 && !listed.includes('used') && !listed.includes('all');
   const subjects = changed.filter((key) => !OF_THE_CLUSTER.test(key) && (!isChosen || isAmong(listed, key)));

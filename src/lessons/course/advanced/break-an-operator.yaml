@@ -148,8 +148,10 @@ files:
           volumes: [{ name: code, configMap: { name: cost-saver } }]
 stops:
   - name: A missing permission
-    view: idea/replicas/Shop/default/berlin
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
+    objects: [used]
+    look: [ClusterRole//shop-operator]
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1

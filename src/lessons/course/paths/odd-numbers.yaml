@@ -15,7 +15,7 @@ stops:
     intro: Somebody thought that three etcd members were too few, and added a fourth.
     button: Write something
     do:
-      - kubectl create configmap first
+      - kubectl create configmap orrery-price --from-literal=price=10
     say: It works. A write needs more than half of all members, which is three out of four.
 
   - name: Two members fail
@@ -84,6 +84,6 @@ stops:
     buttonAt: side/0
     do:
       - heal: all
-      - sleep 30; kubectl create configmap fourth
-    until: { objects: ConfigMap/fourth }
+      - sleep 30; kubectl patch configmap orrery-price -p '{"data":{"price":"11"}}'; sleep 1
+    until: { objects: ConfigMap/orrery-price, where: { data.price: '11' } }
     say: There was nothing to merge, because nothing had been written. The majority keeps the data safe. The odd number saves you a computer.

@@ -1,5 +1,5 @@
 /** Gives each part's card what the running cluster knows about it. */
-import { secretsIn } from '../../kit/staging.ts';
+
 import type { Ingress, Role, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { namespaceWith } from '../../../model/apps/broken-calls.ts';
@@ -8,6 +8,7 @@ import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';
+import { secretsIn } from '../../kit/staging.ts';
 import { troubleOf } from '../../kit/trouble.ts';
 import { type Block, gap, line, note, sentence, stack, yielding } from '../drawing/blocks.ts';
 import { bodyOf, type Card, cardOf, DASHED, rowBlock } from '../drawing/cards.ts';
@@ -79,11 +80,7 @@ function objectCard(context: CardContext, part: Part, object: KubernetesObject):
   const card = cardOf(named, {
     paint: {
       isDashed: isUnattended(context.state, object),
-      ...emphasisOf(
-        context,
-        part.id,
-        !secretsIn(context.focus).causes && problems.some(({ isCertain }) => isCertain),
-      ),
+      ...emphasisOf(context, part.id, !secretsIn(context.focus).causes && problems.some(({ isCertain }) => isCertain)),
     },
     body: [
       ...lines,

@@ -1,5 +1,5 @@
 /** The small blocks that can be selected or pressed. */
-import { secretsIn } from '../../kit/staging.ts';
+
 import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT, WARN } from '../../kit/colours.ts';
 import { type ButtonOptions, button, CARD } from '../../kit/drawing/boxes.ts';
@@ -7,6 +7,7 @@ import type { IconName } from '../../kit/drawing/icons.ts';
 import { icon } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';
 import type { Action, Box, Paint } from '../../kit/scene.ts';
+import { secretsIn } from '../../kit/staging.ts';
 import { TEXT } from '../../kit/text.ts';
 import {
   type Behaviour,

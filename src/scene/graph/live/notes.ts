@@ -1,5 +1,5 @@
 /** What is said around a workload: what steers or guards it, and what its pods need. */
-import { secretsIn } from '../../kit/staging.ts';
+
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type * as Api from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
@@ -11,6 +11,7 @@ import { relations } from '../../../model/objects/relations.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import type { App } from '../../kit/apps.ts';
+import { secretsIn } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { AppsContext } from './context.ts';
 import { selectsApp } from './selectors.ts';

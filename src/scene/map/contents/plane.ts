@@ -1,6 +1,5 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
-import { includes } from '../../kit/staging.ts';
 import type { Lease, Service } from '../../../model/api/generated/types.ts';
 import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
@@ -9,6 +8,7 @@ import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
+import { includes } from '../../kit/staging.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';
 import type { Parts } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';

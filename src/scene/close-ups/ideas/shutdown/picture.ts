@@ -15,6 +15,7 @@ import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { appSubject, fittest } from '../../../kit/sheet/subjects.ts';
 import { BODY, HUGE, TITLE, text } from '../../../kit/sheet/type.ts';
 import { isActive } from '../../../kit/sheet/workloads.ts';
+import { secretsIn } from '../../../kit/staging.ts';
 import { addReplace, addWait, sleepOf } from './controls.ts';
 import { EXAMPLES } from './examples.ts';
 import { addPanel, lostOf, seconds, timelineOf } from './panel.ts';
@@ -50,7 +51,7 @@ function draw(sheet: Sheet): void {
   // After the reader's change, a pod with the earlier setting ends first.
   const hasOtherPause = latest !== undefined && latest.sleepSeconds !== sleepOf(container) && !latest.wasKilled;
   const isOutdated = hasOtherPause && wasTried(sheet, 'wait');
-  const isOfEarlierStop = hasOtherPause && latest.deletedAt < (sheet.focus.commandsFrom ?? 0);
+  const isOfEarlierStop = hasOtherPause && latest.deletedAt < (secretsIn(sheet.focus).before ?? 0);
   const present = isOutdated || isOfEarlierStop || (isReplacing && latest?.exitedAt !== undefined) ? undefined : latest;
   // A figure has time for one race: the first, or one that has cost more.
   const shown = sheet.choice('pod') === 'worst' ? fittest(known, (one) => 1 + lostOf(one)) : present;
