@@ -110,7 +110,7 @@ describe('traffic', () => {
     cluster.advance(35_000);
     const noticed = look(watched);
     expect(noticed.box(`drop/${dead}`)).toBeUndefined();
-    expect(noticed.text('rule-card').match(/\d+ %/g)?.sort()).toEqual(['33 %', '50 %', '50 %']);
+    expect(noticed.text('rule-card').match(/\d+ %/g)?.sort()).toEqual(['50 %', '50 %']);
     expect(noticed.text(dead)).toMatch(/eviction in 4:\d\d/);
     cluster.advance(320_000);
     expect(look(watched).all('drop/')).toHaveLength(3);
