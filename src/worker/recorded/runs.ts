@@ -9,7 +9,7 @@ import { DEFAULT_CLUSTER, isSameStart, type RunStart } from '../../model/runs/ru
 export const RECORDED_STARTS: readonly RunStart[] = [
   { options: DEFAULT_CLUSTER },
   { options: DEFAULT_CLUSTER, hasShop: true },
-  { options: { ...DEFAULT_CLUSTER, workers: 2 } },
+  { options: { ...DEFAULT_CLUSTER, workers: 2, knownImagesOnly: true } },
 ];
 
 export interface RecordedRun {
