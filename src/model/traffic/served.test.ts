@@ -49,3 +49,9 @@ it('an answer without an HTTP status is served, and an error page is not', () =>
   expect(percent([{ ...answeredBy('a'), status: undefined }], backends('a'), 1, 0)).toBe(100);
   expect(percent([{ ...answeredBy('a'), status: 404 }], backends('a'), 1, 0)).toBe(0);
 });
+
+it.each(['no-name', 'no-address'])('failures for %s are over once a request has been answered', (because) => {
+  // A look-up has reached a pod too, which is that of CoreDNS.
+  const failed = { sentAt: 1, pod: 'dns', end: 'refused', failure: { because } } as JudgedRequest;
+  expect(percent([failed, failed, answeredBy('a')], backends('a', 'dns'), 1, 2)).toBe(100);
+});
