@@ -48,7 +48,7 @@ function contentSecurityPolicy(): Plugin {
 
 /** A test that replaces modules or globals, or changes the language or the preferences, needs a process of its own. */
 const needsIsolation = (file: string): boolean =>
-  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState|testing\/languages\.ts/.test(
+  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState|testing\/\w+\/languages\.ts/.test(
     readFileSync(file, 'utf8'),
   );
 
