@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
+import { SHOP } from '../../src/model/runs/first-visit.ts';
 import { type Catalogue, isGroup, signatureOf, type Translation } from '../../src/words/catalogue.ts';
 import { type OutputPhrases, outputTranslator } from '../../src/words/output-translator.ts';
 import { TYPOGRAPHY } from '../../src/words/typography.ts';
@@ -63,7 +64,10 @@ export function englishPhrases(): Map<string, readonly string[]> {
   const ofLessons = lessons.flatMap(([, lesson]) => outputOfLesson(lesson));
   const { notes, subjects } = engineNotes();
   return new Map([
-    ['output-apps', fresh([...outputOfImages(), ...ofLessons, ...Object.values(exampleFiles()).flatMap(outputOfFile)])],
+    [
+      'output-apps',
+      fresh([...outputOfImages(), ...ofLessons, ...[...Object.values(exampleFiles()), SHOP].flatMap(outputOfFile)]),
+    ],
     ['output-notes', fresh(notes)],
     ['output-subjects', fresh(subjects)],
     ...lessons.map(([name, lesson]) => [name, fresh(sentencesOf(lesson))] as const),

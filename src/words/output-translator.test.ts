@@ -25,14 +25,14 @@ const { replaced, subtitled, subtitleOf } = (new Function(`return ${outputTransl
 
 describe('what an app prints', () => {
   it('stays, and gets its translation below it', () => {
-    expect(subtitled('Ask the baker.\n')).toBe('Ask the baker.\n# → Frag `baker`.\n');
+    expect(subtitled('Ask the baker.\n')).toBe('Ask the baker.\n# → Frag baker.\n');
     expect(subtitled('  GREETING: Welcome to the shop')).toBe(
       '  GREETING: Welcome to the shop\n  # → Willkommen im Laden',
     );
   });
 
   it('is found in front of a prompt, in quotes and in a listing', () => {
-    expect(subtitleOf('Ask the baker.$ ls')).toBe('Frag `baker`.');
+    expect(subtitleOf('Ask the baker.$ ls')).toBe('Frag baker.');
     expect(subtitleOf('{"GREETING":"Welcome to the shop"}')).toBe('Willkommen im Laden');
     expect(subtitleOf('-rw-r--r-- 1 root root 0 Jan  1 12:00 Welcome')).toBe('Willkommen');
   });

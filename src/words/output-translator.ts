@@ -85,7 +85,8 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
       const match = literals.every((literal) => line.includes(literal)) && new RegExp(source).exec(line);
       if (!match) continue;
       const [whole, before = '', ...values] = match;
-      const words = translation.replace(VALUE, (name) => {
+      const unmarked = line.includes('`') ? translation : translation.replaceAll('`', '');
+      const words = unmarked.replace(VALUE, (name) => {
         const value = values[names.indexOf(name)] ?? name;
         inValues ??= patternsOf({ ...phrases.notes, ...phrases.subjects }, false, '^(\\s*)');
         return (value.length < line.length && !isOfApp && find(value, inValues)?.line) || value;

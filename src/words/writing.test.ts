@@ -9,6 +9,10 @@ it('a line breaks between Chinese characters, but not inside a Latin word or on 
   );
 });
 
+it('no line begins with a Chinese dash or its second half', () => {
+  expect(unbreakable('好——是 ——了')).toEqual(['好——', '是 ——', '了']);
+});
+
 it('a Chinese character takes two cells, and says less than a word', () => {
   expect(['pod', '容器', 'é，𠮷'].map(cellsIn)).toEqual([3, 4, 5]);
   expect(['The scheduler picks a node.', '调度器为 Pod 选择一个节点。'].map(wordCount)).toEqual([5, 7]);

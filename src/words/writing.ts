@@ -18,10 +18,15 @@ export const wordCount = (text: string): number =>
 
 /** A line may end after a space and beside a Chinese character, but never after opening or before closing punctuation. */
 const BREAK =
-  /(?<= )|(?<![([“‘（《「【])(?:(?<=[\u3001-\u9fff！-？])|(?=[\u3001-\u9fff（]))(?![ ,.:;!?%)\]”’…—、。，：；！？）》」】])/;
+  /(?<= )(?!——)|(?<![([“‘（《「【])(?:(?<=[\u3001-\u9fff！-？])|(?=[\u3001-\u9fff（]))(?![ ,.:;!?%)\]”’…—、。，：；！？）》」】])/;
 
 /** The pieces between which a line may break. Each keeps the space that follows it. */
 export const unbreakable = (text: string): string[] => text.split(BREAK);
+
+const BETWEEN_PHRASES = new RegExp(`(?!(?<=[\\u4e00-\\u9fff])[\\u4e00-\\u9fff])(?:${BREAK.source})`);
+
+/** The same, but only at spaces and punctuation, where no Chinese word can be split. */
+export const phrasesIn = (text: string): string[] => text.split(BETWEEN_PHRASES);
 
 /** Divides a text after each full stop and colon. */
 export const clausesIn = (text: string): string[] => text.split(/(?<=[.:]) |(?<=[。：])(?![”）]|$) ?/);

@@ -70,8 +70,6 @@ export interface TaskReport {
   readonly underWay?: number;
   /** What the reader has got wrong in the open task. */
   readonly shortfall?: Shortfall;
-  /** How often the reader has changed the cluster in this stop. */
-  readonly moves: number;
 }
 
 /** An object that the stop began with is gone or changed, although no task asks for that. */

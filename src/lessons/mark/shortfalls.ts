@@ -16,12 +16,14 @@ import type { StopData } from '../format/calls.ts';
 import { fieldWordsOf } from '../format/field-words.ts';
 import { type Shortfall, solutionLines } from '../format/tasks.ts';
 
+type Span = Pick<Watch, 'cluster' | 'start'>;
+
 /** An unmet part of a condition. */
 interface Part {
   readonly shortfall: Shortfall;
-  /** It held when the stop began, so the reader has broken it. */
+  /** It held when the task or the goal began, so the reader has broken it. */
   readonly isLost: boolean;
-  /** It is about a name or a value that has been set since the stop began. */
+  /** It is about a name or a value that has been set since then. */
   readonly isOwn: boolean;
 }
 
@@ -52,18 +54,27 @@ export function shortfallOfGoal(watch: Watch, also: Conditions = []): { shortfal
     parts.find(({ shortfall, isLost }) => isLost && isBasic(shortfall)) ??
     (parts.length === 1 && parts[0]?.shortfall.why === 'ready' ? parts[0] : undefined);
   if (aside) return { shortfall: aside.shortfall, isAside: true };
-  return parts[0] ? { shortfall: parts[0].shortfall } : {};
+  const touched = parts.find(({ isLost, isOwn }) => isLost || isOwn);
+  return touched ? { shortfall: touched.shortfall } : {};
 }
 
-/** What the reader has got wrong in an open task. What they have yet to do is the task itself, and is left out. */
-export function shortfallOfTask(watch: Watch, until: Conditions, stopData: StopData): Shortfall | undefined {
+/**
+ * What the reader has got wrong in an open task. What they have yet to do is the task itself, and is left out. So is
+ * whatever was already there in `begun`, the cluster as it was when the task's turn came.
+ */
+export function shortfallOfTask(
+  watch: Watch,
+  until: Conditions,
+  stopData: StopData,
+  begun = watch.start,
+): Shortfall | undefined {
   if (leavesOf(until).every(({ ran, output }) => ran ?? output)) return undefined;
-  const own = unmetParts(watch, until, textOf(stopData)).find(({ isOwn }) => isOwn);
-  return unpulledImageOf(watch, stopData) ?? own?.shortfall;
+  const own = unmetParts(watch, until, textOf(stopData), begun).find(({ isOwn }) => isOwn);
+  return unpulledImageOf({ cluster: watch.cluster, start: begun }, stopData) ?? own?.shortfall;
 }
 
 /** The image that keeps the newest pod from starting, unless the stop itself names it. */
-export function unpulledImageOf({ cluster, start }: Watch, stopData: StopData): Shortfall | undefined {
+export function unpulledImageOf({ cluster, start }: Span, stopData: StopData): Shortfall | undefined {
   const pods = podsOf(cluster, 'all', { namespace: '*' });
   const newest = pods.reduce((latest, pod) => Math.max(latest, createdAt(pod)), 0);
   for (const { status, metadata } of pods.filter((pod) => createdAt(pod) === newest))
@@ -97,11 +108,11 @@ const mentions = (text: string, word: string): boolean =>
   new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w:-]|\\.\\w)`).test(text);
 
 /** An object whose name is in the `known` text is not taken for a misnamed one. */
-function unmetParts(watch: Watch, conditions: Conditions, known: string): Part[] {
+function unmetParts(watch: Watch, conditions: Conditions, known: string, begun = watch.start): Part[] {
   return [conditions].flat().flatMap((condition): Part[] => {
     const { objects, pods, count } = condition;
     if ((objects ?? pods) === undefined || isWithin(0, count) || watch.holds(condition)) return [];
-    const [candidates = [], before = []] = [watch.cluster, watch.start].map((cluster) => {
+    const [candidates = [], before = []] = [watch.cluster, begun].map((cluster) => {
       const scope = { namespace: condition.namespace };
       return objects === undefined ? podsOf(cluster, pods ?? '', scope) : objectsOf(cluster, objects, scope);
     });
@@ -109,7 +120,7 @@ function unmetParts(watch: Watch, conditions: Conditions, known: string): Part[]
     const isAny = pods === 'all' || objects?.includes('/') === false;
     if (isAny && (candidates.length !== 1 || objects === 'Event' || candidates[0]?.metadata.ownerReferences)) return [];
     return candidates.length === 0
-      ? ofAbsent(watch, condition, before.length > 0, known)
+      ? ofAbsent({ cluster: watch.cluster, start: begun }, condition, before.length > 0, known)
       : ofFields(
           condition,
           candidates.toSorted((a, b) => createdAt(b) - createdAt(a)),
@@ -118,12 +129,12 @@ function unmetParts(watch: Watch, conditions: Conditions, known: string): Part[]
   });
 }
 
-function ofAbsent(watch: Watch, condition: Condition, wasThere: boolean, known: string): Part[] {
+function ofAbsent({ cluster, start }: Span, condition: Condition, wasThere: boolean, known: string): Part[] {
   const { objects, pods, namespace = 'default' } = condition;
   const [kind = '', name] = (objects ?? `Pod/${pods}`).split('/');
   if (name === undefined || pods?.includes('=')) return [];
-  const old = new Set(objectsOf(watch.start, kind, { namespace: '*' }).map(({ metadata }) => metadata.uid));
-  const made = objectsOf(watch.cluster, kind, { namespace: '*' })
+  const old = new Set(objectsOf(start, kind, { namespace: '*' }).map(({ metadata }) => metadata.uid));
+  const made = objectsOf(cluster, kind, { namespace: '*' })
     .map(({ metadata }) => metadata)
     .filter(({ uid, ownerReferences, deletionTimestamp }) => !old.has(uid) && !ownerReferences && !deletionTimestamp);
   const elsewhere = made.find((one) => one.name === name && (one.namespace ?? namespace) !== namespace);

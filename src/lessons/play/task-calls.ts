@@ -80,9 +80,23 @@ export function reportOnGoal(history: History, stopData: StopData, since: number
   if (report.isMet) return report;
   if (report.failure?.why === 'relapse')
     return { ...report, failure: shownRelapse(history, start, exercisesOf(stopData)) };
+  if (report.moves === 0) return { ...report, shortfall: undefined, isAside: undefined };
   // Finding a fault is the reader's job, but they cannot know that the registry is smaller than a real one.
   const unpulled = report.lacksRest ? undefined : unpulledImageOf(new Watch(history.cluster, start), stopData);
   return unpulled?.why === 'unlisted' ? { ...report, shortfall: unpulled } : report;
+}
+
+const turns = new WeakMap<History, { readonly key: string; readonly begun: SimulatedCluster }>();
+
+/** The cluster as it was when the page first asked about an open task, which is when the reader could first see it. */
+function startOfTurn(history: History, start: SimulatedCluster, index: number): SimulatedCluster {
+  const { cluster } = history;
+  const key = `${start.now} ${index}`;
+  const known = turns.get(history);
+  if (known?.key === key && known.begun.now <= cluster.now) return known.begun;
+  const begun = index === 0 ? start : cluster.fork();
+  turns.set(history, { key, begun });
+  return begun;
 }
 
 /** A shorter wait is over before a sentence about it can be read. */
@@ -96,6 +110,8 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const { cluster } = history;
   const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
   const start = startOfAttempt(history, stopData, since);
+  const shown = tasks.findIndex((_, i) => !before[i]?.isDone);
+  const begun = startOfTurn(history, start, shown);
   let marks = before;
   if (passMs !== undefined) {
     const performer = new Performer(history, {}, new Watch(cluster, start));
@@ -125,10 +141,9 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(command?.output ?? '') === undefined;
   const soonMs = READING_MS * (stopData.stop.speed ?? 1);
   const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
-  const moves = movesSince(history, start);
-  const isStuck = task && moves > 0 && underWay === undefined;
-  const shortfall = isStuck ? shortfallOfTask(new Watch(cluster, start), task.until, stopData) : undefined;
-  return { marks, files, latest: command, damage, underWay, shortfall, moves };
+  const isStuck = task && open === shown && underWay === undefined && movesSince(history, begun) > 0;
+  const shortfall = isStuck ? shortfallOfTask(new Watch(cluster, start), task.until, stopData, begun) : undefined;
+  return { marks, files, latest: command, damage, underWay, shortfall };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

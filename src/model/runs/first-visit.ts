@@ -10,7 +10,7 @@ import { ANY_NODE, WITH_CALLS } from '../views/users.ts';
 export const VISIT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 export const SHOP_PODS = 3;
 
-const SHOP = `apiVersion: apps/v1
+export const SHOP = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: shop

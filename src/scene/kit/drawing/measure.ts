@@ -1,6 +1,6 @@
 /** Measures text without a browser, so that a scene is the same in the page and in Node. */
 
-import { unbreakable } from '../../../words/writing.ts';
+import { phrasesIn, unbreakable } from '../../../words/writing.ts';
 
 export interface Type {
   readonly size: number;
@@ -58,12 +58,31 @@ export function shorten(text: string, type: Type, width: number, isName = false)
 
 /** Breaks a sentence into at most `most` lines; the last one is shortened if the rest does not fit. */
 export function wrap(text: string, type: Type, width: number, most: number): string[] {
+  const spaced = text.replace(/\s+/g, ' ');
+  const fits = (line: string): boolean => textWidth(line.trimEnd(), type) <= width;
+  const tight = filled(unbreakable(spaced), fits, most);
+  // Chinese may break inside a word, but reads better if it does not. That must not cost a line.
+  const choices =
+    tight.length > 1 && /[\u4e00-\u9fff]/.test(text)
+      ? [phrasesIn(spaced).flatMap((phrase) => (fits(phrase) ? phrase : withoutOrphan(phrase))), withoutOrphan(spaced)]
+      : [];
+  const lines = choices.map((pieces) => filled(pieces, fits, tight.length)).find((all) => all.every(fits)) ?? tight;
+  return lines.slice(0, Math.max(0, most)).map((line) => shorten(line.trimEnd(), type, width));
+}
+
+/** The pieces of a text, of which the last two stay together. */
+function withoutOrphan(text: string): string[] {
+  const pieces = unbreakable(text);
+  return [...pieces.slice(0, -2), pieces.slice(-2).join('')];
+}
+
+/** The last of `most` lines takes all that is left. */
+function filled(pieces: readonly string[], fits: (line: string) => boolean, most: number): string[] {
   const lines: string[] = [];
-  for (const piece of unbreakable(text.replace(/\s+/g, ' '))) {
+  for (const piece of pieces) {
     const longer = `${lines.at(-1)}${piece}`;
-    if (lines.length > 0 && (lines.length >= most || textWidth(longer.trimEnd(), type) <= width))
-      lines[lines.length - 1] = longer;
+    if (lines.length > 0 && (lines.length >= most || fits(longer))) lines[lines.length - 1] = longer;
     else lines.push(piece);
   }
-  return lines.slice(0, Math.max(0, most)).map((line) => shorten(line.trimEnd(), type, width));
+  return lines;
 }

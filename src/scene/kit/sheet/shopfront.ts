@@ -6,6 +6,7 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import { isGood, LATEST } from '../../../model/traffic/served.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { translatedOutput } from '../../../words/output.ts';
+import { cellsIn } from '../../../words/writing.ts';
 import { optionalOf } from '../cards/users.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../geometry.ts';
@@ -16,7 +17,7 @@ import { box, type Drawing, glyph, ornament, path, shifted } from './marks.ts';
 import { nodeName } from './nodes.ts';
 import type { Sheet } from './sheet.ts';
 import { resultOf } from './traffic.ts';
-import { BODY, HUGE, SMALL, type TextOptions, TITLE, text } from './type.ts';
+import { BODY, HUGE, LEADING, SMALL, type TextOptions, TITLE, text, typeSize } from './type.ts';
 
 const TEXT = catalogue('ideas/shopfront', english);
 
@@ -42,12 +43,15 @@ export interface Shopfront {
 export const isWrongPage = ({ body }: PastRequest, wrongPage: string | undefined): boolean =>
   Boolean(wrongPage && body?.includes(wrongPage));
 
-/** Undefined while nobody sends requests. */
+/** Undefined while nobody sends requests, or it is not known yet how they fare. */
 export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.staging?.wrongPage): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
   if (!users?.isAsking || users.served === undefined) return undefined;
   const { percent, isOutdated } = users.served;
-  const requests = sheet.ask('requests', { users: users.name, most: LATEST }) ?? [];
+  const known = sheet.ask('requests', { users: users.name, most: LATEST });
+  // Only the pages themselves tell whether those who are served get the right one.
+  if (known === undefined && wrongPage && percent > 0) return undefined;
+  const requests = known ?? [];
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   // While time is hurried, the browser would flash between red and white.
   const failed =
@@ -56,7 +60,7 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.staging?.wrong
   const fresh = current.filter((one) => !isGood(one) || !isFromDeletedPod(sheet, one));
   const shown = failed ?? fresh.findLast(({ sentAt }) => sentAt < loadedAt) ?? fresh[0] ?? current.at(-1);
   // Until a new pod has answered, the customers still have the pages of the deleted ones.
-  const judged = fresh.some(isGood) ? fresh : current;
+  const judged = (fresh.some(isGood) ? fresh : current).filter(isGood);
   const wrong = judged.filter((one) => isWrongPage(one, wrongPage)).length;
   const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / judged.length));
   return { percent, pleased, isOutdated, optional: optionalOf(users), requests, shown };
@@ -83,6 +87,8 @@ const bodyOf = (request: PastRequest | undefined): string =>
 
 export function pageOf(request: PastRequest): string {
   const body = bodyOf(request);
+  // A node answers only one in a few of the connections that it refuses, and the sign would flicker between the two.
+  if (request.failure?.because === 'rejected') return resultOf({ ...request, end: 'refused' });
   if (!isGood(request) || body === '') return resultOf(request);
   return translatedOutput(body.replace(SIGNATURE, '').replace(/\s+/g, ' '));
 }
@@ -139,12 +145,14 @@ export function addBrowser(
   const style = {
     width: area.width - 92,
     lines: 2,
-    size: area.height < 150 && (page?.length ?? 0) > 14 ? BODY : TITLE,
+    size: area.height < 150 && cellsIn(page ?? '') > 14 ? BODY : TITLE,
     isBold: true,
     isName: true,
     colour: ink,
   };
-  const words = text(middle, page ?? '', style);
+  const usual = text(middle, page ?? '', style);
+  const takesThirdLine = usual[0]?.wholeName !== undefined && 3 * LEADING * typeSize() <= area.height - 68;
+  const words = takesThirdLine ? text(middle, page ?? '', { ...style, lines: 3, size: SMALL }) : usual;
   const start = Math.min(middle.x, ...words.map(({ x }) => x));
   sheet.add(
     'browser',

@@ -2,6 +2,7 @@
 
 import { sh } from '../../../model/text/shell-word.ts';
 import { fullNameFor } from './full-name.ts';
+import { punctuationSlipOf } from './lookalikes.ts';
 import { TEXT } from './text.ts';
 import { typeFor } from './types.ts';
 
@@ -136,6 +137,8 @@ const VERB_AS_TYPE = /resource type "(logs?|describe|exec|top|rollout|scale|dele
 
 /** Advice on an error that is not a habit. `pods` are the keys of the cluster's pods. */
 export function slipOf(line: string, output: string, pods: readonly string[] = []): string | undefined {
+  const punctuation = punctuationSlipOf(line);
+  if (punctuation) return punctuation;
   if (EXEC_WITH_FLAGS.test(line) && /unknown (shorthand )?flag|flag needs an argument/.test(output))
     return TEXT.mistakes.dashes;
   const [, second] = VERB_AS_TYPE.exec(output) ?? [];

@@ -11,8 +11,9 @@ import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { Coach } from '../coach/Coach.tsx';
+import { Coach, CommandCoach } from '../coach/Coach.tsx';
 import { isComposeText } from '../coach/compose.ts';
+import { lookalikeInYaml, textOfLookalike } from '../coach/lookalikes.ts';
 import { example } from '../examples/index.ts';
 import { openImport } from '../import/open.ts';
 import { goToLine, newEditorState, openEditor, replaceText, showRemarks } from './code-mirror.ts';
@@ -86,6 +87,7 @@ export function Editor() {
       </div>
       <div className={styles.aside}>
         <Coach advice={isCompose ? 'composeFile' : undefined} />
+        <Punctuation />
         <DumpPane onImport={() => importText(session)} />
         {pane === 'examples' ? (
           <Gallery />
@@ -95,6 +97,15 @@ export function Editor() {
       </div>
     </div>
   );
+}
+
+/** Explains a refused text that has a sign which only looks like YAML's. */
+function Punctuation() {
+  const session = useSession();
+  const outcome = useStore(editorStore(session), (state) => state.outcome);
+  const isRefused = outcome?.error !== undefined || outcome?.results?.some(({ verb }) => verb === 'failed');
+  const found = isRefused ? lookalikeInYaml(text(session).split('\n')) : undefined;
+  return found && <CommandCoach text={textOfLookalike(found)} />;
 }
 
 function Toolbar() {

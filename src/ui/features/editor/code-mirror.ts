@@ -28,6 +28,7 @@ import { RemarkWidget } from './remark-widget.ts';
 import { selectorCounts } from './selector-counts.ts';
 import { subtitles } from './subtitles.ts';
 import { TEXT } from './text.ts';
+import { wrapping } from './wrapping.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
 
 interface Hooks {
@@ -59,9 +60,7 @@ export function newLessonState(doc: string, label: string, changed: (state: Edit
   return EditorState.create({
     doc,
     extensions: [
-      EditorView.lineWrapping,
-      // The rest of a long sentence must not look like a field of the lesson.
-      EditorView.theme({ '.cm-content .cm-line': { paddingLeft: '9ch', textIndent: '-8ch' } }),
+      wrapping,
       keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
       autocompletion({ override: [completeLesson], icons: false }),
       basics(label),
@@ -117,7 +116,7 @@ function extensions(session: Session, { apply, changed, beginner, emptyText, mor
   return [
     beginner
       ? [
-          EditorView.lineWrapping,
+          wrapping,
           plainGutter,
           keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
           keysForTouch(session),

@@ -124,13 +124,15 @@ export const theme = EditorView.theme({
     float: 'right',
     position: 'sticky',
     right: 'var(--space-2)',
-    marginRight: 'var(--space-2)',
+    // A float that is taller than its line would push the text of the next lines aside.
+    margin: '0 var(--space-2) -0.5em 0',
+    textIndent: '0',
     color: 'var(--focus)',
     font: '550 var(--text-s) / 1.65 var(--font)',
   },
   // At the edge of a narrow editor, the count would lie over its line.
   '@container (width < 30rem)': {
-    '.cm-line[data-count]::after': { float: 'none', display: 'inline-block', position: 'static', marginLeft: '1em' },
+    '.cm-line[data-count]::after': { float: 'none', display: 'inline-block', position: 'static', margin: '0 0 0 1em' },
   },
   '.key': { color: 'var(--focus)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },

@@ -46,6 +46,10 @@ it.each([
   ['with a colon: `track: stable`', LABELLED.replace('track: ', 'track='), LABELLED],
   ['space after the colon', LABELLED.replace('track: ', 'track:'), LABELLED],
   ['same column as `app`', LABELLED.replace('  track', 'track'), LABELLED],
+  ['typed `：`', POD.replace('image: ', 'image：'), POD],
+  ['typed `－`', POD.replace('- ', '－'), POD],
+  ['full-width space', POD.replace('image: ', 'image:\u3000'), POD],
+  ['typed `“`', ENV.replace('value: b', 'value: “80”'), ENV.replace('value: b', 'value: "80"')],
   ['is here twice', `${POD}      image: c\n`, POD.replace('image: b', 'image: c')],
 ])('says "%s", and corrects it at one press', (sentence, wrong, right) => {
   const repair = repairOf(definitions, `${POD}---\n${wrong}`);

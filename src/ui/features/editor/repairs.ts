@@ -1,5 +1,6 @@
 /** Finds the first mistake in a manifest that has one evident correction. */
 import { areOneTypoApart } from '../../../model/text/typos.ts';
+import { lookalikeInYaml, textOfLookalike } from '../coach/lookalikes.ts';
 import { COMMAND } from './command-line.ts';
 import { type Definitions, kindsOf, topValue } from './fields.ts';
 import { columnIn, hasField, type Place, placed, placesFor, type Shapes, shapesOf } from './placing.ts';
@@ -22,6 +23,8 @@ export function repairOf(definitions: Definitions, text: string): Repair | undef
   const all = text.split('\n');
   // A stray command is the first thing to mend. In a block of text, it is a script's.
   if (!/[|>][+-]?$/m.test(text) && all.some((line) => COMMAND.test(line))) return undefined;
+  const punctuation = ofPunctuation(all);
+  if (punctuation) return punctuation;
   const ends = [...all.flatMap((line, i) => (line.startsWith('---') ? i : [])), all.length];
   for (const [i, end] of ends.entries()) {
     const start = (ends[i - 1] ?? -1) + 1;
@@ -30,6 +33,23 @@ export function repairOf(definitions: Definitions, text: string): Repair | undef
       return { ...repair, line: start + repair.line, lines: all.toSpliced(start, end - start, ...repair.lines) };
   }
   return undefined;
+}
+
+function ofPunctuation(lines: readonly string[]): Repair | undefined {
+  const found = lookalikeInYaml(lines);
+  if (found === undefined) return undefined;
+  const { line, at, typed, plain } = found;
+  const text = lines[line] ?? '';
+  let rest = text.slice(at + typed.length);
+  // A full-width sign has its own gap, and a quote has a partner.
+  if (/^[:-]$/.test(plain)) rest = rest.replace(/^(?=\S)/, ' ');
+  if (/[“‘]/.test(typed)) rest = rest.replace(/[”’"']/, plain);
+  return {
+    line,
+    message: textOfLookalike(found),
+    label: TEXT.correct,
+    lines: lines.with(line, text.slice(0, at) + plain + rest),
+  };
 }
 
 function repairIn(definitions: Definitions, lines: readonly string[]): Repair | undefined {

@@ -4,6 +4,7 @@ import type { Stop } from '../../../lessons/format/lesson.ts';
 import { isAbout } from '../../../lessons/format/references.ts';
 import type { Visit } from '../../../lessons/walk/visits.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { listed } from '../../../words/lists.ts';
 import { paragraphOf } from '../../../words/writing.ts';
 import { TEXT } from './off-script-text.ts';
 
@@ -18,19 +19,20 @@ export function noteOnReplaced(stop: Stop, visits: readonly Visit[], isHomework 
   // What the cook has done to the objects of a puzzle is its secret, and the introduction tells of him.
   const isPuzzle = (stop.cook ?? stop.goal) !== undefined;
   const listOf = (keys: readonly string[] = []): string =>
-    keys
-      .filter((key) => own.has(key))
-      .map(splitKey)
-      .filter(({ name }) => !(isPuzzle && isAbout(stop, name)))
-      .map(({ kind, name }) => `${kind} \`${name}\``)
-      .join(', ');
+    listed(
+      keys
+        .filter((key) => own.has(key))
+        .map(splitKey)
+        .filter(({ name }) => !(isPuzzle && isAbout(stop, name)))
+        .map(({ kind, name }) => `${kind} \`${name}\``),
+    );
   const { replacedFile, removed, changed } = visits.at(-1) ?? {};
   if (isHomework)
     return earlier.at(-1)?.marks && !stop.cook && (replacedFile ?? removed) ? TEXT.preparedCluster : undefined;
   const gone = listOf(removed);
   const other = listOf(changed);
   const file = !isPuzzle && earlier.some(({ made, isSkipped }) => made && !isSkipped) && replacedFile;
-  const overwritten = [file && `\`${file}\``, other].filter(Boolean).join(', ');
+  const overwritten = listed([file ? `\`${file}\`` : '', other].filter(Boolean));
   const losses = [gone && TEXT.prepared.removed(gone), overwritten && TEXT.prepared.changed(overwritten)].filter(
     Boolean,
   );

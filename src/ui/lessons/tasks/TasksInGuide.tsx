@@ -1,4 +1,5 @@
 import { editedIn } from '../../../lessons/format/stop-files.ts';
+import { listed } from '../../../words/lists.ts';
 import { runInTerminal } from '../../features/terminal/run.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
@@ -19,7 +20,7 @@ export default function TasksInGuide() {
   useMarking();
   if (stop?.tasks === undefined) return null;
   const { request } = stop;
-  const files = editedIn(stop).join(', ');
+  const files = listed(editedIn(stop));
   const edit = (): void => {
     session.view.setState({ editorText: null });
     showTab(session, 'yaml');

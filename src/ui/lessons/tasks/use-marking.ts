@@ -21,7 +21,6 @@ export const latestStore = perSession(() =>
   createImmerStore<
     Partial<LatestCommand> &
       Pick<TaskReport, 'damage' | 'underWay' | 'shortfall'> & {
-        readonly movesAtTick?: number;
         readonly typedAt?: object;
       }
   >({}),
@@ -66,7 +65,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
   const asked = lessonStore(session).getState();
   try {
     const { current: terminal, typedAt } = terminalsStore(session).getState();
-    const { marks, files, latest, damage, underWay, shortfall, moves } = await call(session, 'lessons', 'mark', {
+    const { marks, files, latest, damage, underWay, shortfall } = await call(session, 'lessons', 'mark', {
       ...taskQuestionOf(asked),
       passMs,
       terminal,
@@ -77,15 +76,12 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
       return;
     takeFiles(session, files);
     const open = openTaskOf(asked);
-    // What the task before this one has left behind is not a mistake.
-    const isOwn = !marks[open]?.isDone && (open === 0 || moves !== latestStore(session).getState().movesAtTick);
     latestStore(session).setState({
       line: latest?.line,
       output: latest?.output,
       typedAt,
       damage,
-      shortfall: isOwn && !asked.isHomework ? shortfall : undefined,
-      ...(marks[open]?.isDone && { movesAtTick: moves }),
+      shortfall: asked.isHomework ? undefined : shortfall,
       // What was said about the task stays until its tick is shown.
       ...(!marks[open]?.isDone && { underWay }),
     });

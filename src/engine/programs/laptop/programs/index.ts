@@ -21,11 +21,11 @@ const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl logs deploy/web  what the app says
   kubectl edit deploy/web  change its YAML
   kubectl exec -it deploy/web -- sh
-  ls ~/examples     manifests to apply
-  vi web.yaml       opens the editor
-  helm create shop  a chart to install
-  ssh kind-worker   crictl, iptables, systemctl
-  undo              takes back your last change
+  ls ~/examples            manifests to apply
+  vi web.yaml              opens the editor
+  helm create shop         a chart to install
+  ssh kind-worker          a shell on a node
+  undo                     takes back a change
 Pipes, loops, curl, jq, grep and watch work.
 Tab completes, ↑ recalls a line, Ctrl-C stops.
 `;

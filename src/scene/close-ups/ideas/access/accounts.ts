@@ -9,6 +9,7 @@ import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { storeOf } from '../../../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../../../model/objects/references.ts';
 import type { Rights } from '../../../../model/pictures/access.ts';
+import { listed } from '../../../../words/lists.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { TEXT } from './text.ts';
 
@@ -33,7 +34,7 @@ export interface Account {
 const DANGERS: readonly Grant['danger'][] = ['wide', 'local', 'none'];
 
 export const someOf = (names: readonly string[], most: number): string =>
-  names.length > most + 1 ? TEXT.andMore(names.slice(0, most).join(', '), names.length - most) : names.join(', ');
+  names.length > most + 1 ? TEXT.andMore(listed(names.slice(0, most)), names.length - most) : listed(names);
 
 function phraseOf(rights: Rights, held: Risk): string {
   const half = halfOf(rights, held);
@@ -77,7 +78,7 @@ function grantsOf(rights: Rights): Grant[] {
     const roles = rolesGranting(rights, risk)
       .map(splitKey)
       .map(({ kind, name }) => `${kind} ${name}`);
-    return { place: risk.namespace, phrase: phraseOf(rights, risk), through: roles.join(', ') };
+    return { place: risk.namespace, phrase: phraseOf(rights, risk), through: listed(roles) };
   });
   // Namespaces in which the same roles grant the same share a line.
   const lines = new Map<string, { what: string; through: string; places: Set<string> }>();

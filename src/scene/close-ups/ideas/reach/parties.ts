@@ -8,6 +8,7 @@ import { storeOf } from '../../../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../../../model/objects/references.ts';
 import { selectsLabels } from '../../../../model/objects/relations.ts';
 import { DNS, type Passage, type Reach } from '../../../../model/pictures/reach.ts';
+import { listed as withCommas } from '../../../../words/lists.ts';
 import type { App } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, subjectOf } from '../../../kit/sheet/subjects.ts';
@@ -118,12 +119,14 @@ export function pairOf(reach: Reach | undefined, from: End, to: End): Pair | und
   const { policy, rule = 0 } = ingress.allowedBy ?? egress.allowedBy ?? {};
   if (policy === undefined) return pair('open', TEXT.why.open(...ends));
   // Each port may have a rule of its own.
-  if (closed.length > 0 && open.length > 1) return pair('partly', TEXT.why.onPorts(...ends, open.join(', ')));
-  if (closed.length > 0) return pair('partly', TEXT.why.partly(...ends, open.join(', '), policy, rule + 1));
+  if (closed.length > 0 && open.length > 1)
+    return pair('partly', TEXT.why.onPorts(...ends, withCommas(open.map(String))));
+  if (closed.length > 0)
+    return pair('partly', TEXT.why.partly(...ends, withCommas(open.map(String)), policy, rule + 1));
   return pair('allowed', TEXT.why.allowed(...ends, policy, rule + 1));
 }
 
 export const listed = (names: readonly string[]): string =>
-  names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
+  withCommas(names.length > 3 ? [...names.slice(0, 3), '…'] : names);
 
 export const isBlocked = ({ verdict }: Pair): boolean => verdict === 'in' || verdict === 'out' || verdict === 'dns';

@@ -99,7 +99,7 @@ export function TaskCard({
         <TaskList tasks={tasks} />
       ) : (
         task && (
-          <div className={styles.task}>
+          <div className={styles.task} data-file-closed={fileOf(wanted) !== undefined && !hasCommands}>
             <h2 tabIndex={-1}>
               <Prose text={task.text} />
             </h2>

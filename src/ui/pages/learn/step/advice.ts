@@ -5,6 +5,7 @@ import { textOfShortfall } from '../../../../lessons/homework/attempt-text.ts';
 import { type Conditions, leavesOf, pathsIn } from '../../../../model/steps/conditions.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { habitOf, slipOf } from '../../../features/coach/commands.ts';
+import { punctuationSlipOf } from '../../../features/coach/lookalikes.ts';
 import { TEXT } from '../../../features/coach/text.ts';
 import { appliesFile, type Draft, needsApply } from '../../../lessons/tasks/drafts.ts';
 import { TEXT as STEP } from './text.ts';
@@ -70,7 +71,8 @@ export function adviceOn(
   const isAboutCommand = [hint?.when ?? []]
     .flat()
     .some((one) => one.latest || (one.output && output.includes(one.output)));
-  const answer = isAboutCommand ? hint?.text : undefined;
+  // No hint knows that a sign only looks right.
+  const answer = (error && punctuationSlipOf(line)) ?? (isAboutCommand ? hint?.text : undefined);
   const mistake = mark?.mistake && TEXT.mistakes[mark.mistake];
   const applied = Object.keys(drafts).find((name) => appliesFile(line, name));
   const edited = Object.keys(drafts).find((name) => drafts[name]?.isUnapplied && needsApply(task, name));
