@@ -47,7 +47,7 @@ test('by keyboard: a plug, the map one part at a time, and the same run in the f
   await object(page, 'Pod', 'shop').first().press('Enter');
   await expect(page.getByText(say('visit.turns.missed.works'))).toBeVisible();
   await object(page, 'Pod', 'shop').nth(1).press('Enter');
-  await expect(page.getByText(say('visit.steps.endpoint.lead', { ready: 2, all: 3 }))).toBeVisible();
+  await expect(page.getByText(say('visit.steps.endpoint.lead'))).toBeVisible();
   await expect(rules).not.toContainText('50');
   await next();
   await expect(part('kube-proxy@kind-worker')).toBeVisible();

@@ -229,9 +229,12 @@ function coloursFor(workloads: readonly KubernetesObject[], kept: KeptColours): 
   const colours = new Map<string, Colour>();
   const taken = new Set<number>();
   const oldest = new Map(workloads.toReversed().map((one) => [nameOf(one), one]));
-  for (const name of workloads.map(fullName)) {
+  const names = new Set(workloads.map(fullName));
+  for (const name of names) {
     const colour = kept[name];
     if (colour === undefined) continue;
+    // Two apps may have had one colour at different times. If they meet, the younger takes a free one.
+    if (taken.has(APP_COLOURS.indexOf(colour)) && names.size <= APP_COLOURS.length) continue;
     colours.set(name, colour);
     taken.add(APP_COLOURS.indexOf(colour));
   }

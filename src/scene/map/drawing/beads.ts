@@ -11,6 +11,7 @@ import type { PlacedBar } from '../layout/rows.ts';
 import type { CallTracks } from './calls.ts';
 import { dropX, hasDrop } from './pipes.ts';
 import type { MapDrawing, MapSheet } from './shared.ts';
+import { endsAtWall, wallOf } from './walls.ts';
 import type { WayIn } from './way.ts';
 
 /** One request can lead to a dozen calls, whose beads would crowd out the users' own. */
@@ -31,11 +32,12 @@ export function addBeads(map: MapDrawing, ways: readonly WayIn[], calls: CallTra
 }
 
 /** From a place on a Service's pipe to the pod that was to answer. Without a drop, the request ends on the pipe. */
-function toPod({ places }: MapDrawing, { pod = '' }: PastRequest, bar: PlacedBar): Point[] | undefined {
-  const place = places.get(pod);
+function toPod(map: MapDrawing, request: PastRequest, bar: PlacedBar): Point[] | undefined {
+  const place = map.places.get(request.pod ?? '');
   if (place === undefined || !place.row.bars.includes(bar) || !hasDrop(bar, place.item)) return undefined;
   const x = dropX(place.row, bar, place.item);
-  return [point(x, bar.y), point(x, centre(place.item.area).y)];
+  const wall = endsAtWall(request) ? wallOf(map, place.item) : undefined;
+  return [point(x, bar.y), point(x, (wall ?? centre(place.item.area)).y)];
 }
 
 function usersTrack(map: MapDrawing, request: PastRequest, ways: readonly WayIn[]): readonly Point[] | undefined {

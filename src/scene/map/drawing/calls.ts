@@ -26,6 +26,8 @@ export function addCalls(map: MapDrawing): CallTracks {
   const { sheet, contents, layout } = map;
   const tracks = new Map<string, readonly Point[]>();
   const bars = layout.rows.flatMap((row) => row.bars.map((bar) => ({ row, bar })));
+  // A lesson that names the calls is about them. A figure has room for only a few.
+  const areAllWanted = sheet.focus.only?.includes('calls') === true && !roomAround(sheet.focus).isCompact;
   for (const call of contents.calls) {
     const { from: caller, service, isFailing } = call;
     const from = layout.rows.find(({ id }) => id === caller.id);
@@ -37,7 +39,8 @@ export function addCalls(map: MapDrawing): CallTracks {
       layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
     const isInFocus =
       from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || (isFailing && !isCrossed);
-    if (!isInFocus && (from.isThin || (!isNext && (isCrossed || contents.calls.length > FEW_CALLS)))) continue;
+    const isInTheWay = from.isThin || (!isNext && (isCrossed || contents.calls.length > FEW_CALLS));
+    if (isInTheWay && !isInFocus && !areAllWanted) continue;
     const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
     const isRed = isFailing && showsStatus(contents.parts);
     const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);

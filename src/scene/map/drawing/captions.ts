@@ -2,7 +2,7 @@
 
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
 import { wrap } from '../../kit/drawing/measure.ts';
-import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
@@ -12,7 +12,7 @@ import { countOf, namesOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
-import { LINE, widthOf } from '../measures.ts';
+import { GAP, LINE, widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
 
@@ -74,16 +74,19 @@ export function addCaptions(
   const owners = items.filter((_, i) => states[i]?.words === worst.words);
   // A failing pod is red itself. A wait that only some of them have would be read as that of the nearest.
   const note = worst.colour === BAD || owners.length === items.length ? worst : withOwners(worst, owners);
-  const half = noteWidth(note, summary.width) / 2;
+  // Below the pods, a long word may take the whole node's width, unless calls run down its left side.
+  const isWide = isBelow && map.contents.calls.length === 0 && noteWidth(note, summary.width) >= summary.width;
+  const room = isWide ? inset(column.area, GAP, 0) : summary;
+  const half = noteWidth(note, room.width) / 2;
   const own = owners.map(({ area }) => centre(area).x);
-  const x = clamp((Math.min(...own) + Math.max(...own)) / 2, summary.x + half, right(summary) - half);
+  const x = clamp((Math.min(...own) + Math.max(...own)) / 2, room.x + half, right(room) - half);
   const at = isBelow ? point(x, bottom(summary) - LINE / 2) : point(summary.x, centre(summary).y);
   const lines = isBelow || row.cells.height < LEAST_FOR_TWO ? [] : inTwoLines(note, summary);
   map.sheet.add(
     `word/${row.id}/${column.id}`,
     lines.length > 0
       ? lines.map((one, i) => noteText(shifted(at, 0, (i - 0.5) * SMALL), one, summary.width))
-      : noteText(at, note, summary.width, isBelow ? 'middle' : 'start'),
+      : noteText(at, note, room.width, isBelow ? 'middle' : 'start'),
   );
 }
 

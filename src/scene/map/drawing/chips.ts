@@ -1,19 +1,21 @@
 /** The objects that have no shape of their own: in their rows, on the users' way, and on the shelf. */
 
 import { splitKey } from '../../../model/objects/keys.ts';
-import { BAD, BAD_SURFACE, BRAND, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { shorten } from '../../kit/drawing/measure.ts';
-import { centre, point, type Rect, right } from '../../kit/geometry.ts';
+import { centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import type { Chip } from '../contents/chips.ts';
 import { type Entrance, entranceId } from '../contents/entrances.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
+import type { PlacedRow } from '../layout/rows.ts';
 import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
 import { GAP, type Placed, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isSelected, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+import { wallOf } from './walls.ts';
 
 /** A chip in a narrow gutter shows about so many letters of a name. */
 const ALIKE = 8;
@@ -28,9 +30,22 @@ export function addChips(map: MapDrawing): void {
     ids.add(id);
   };
   for (const chip of layout.top.entrances) add(chip, 'way');
-  for (const row of layout.rows) for (const chip of row.chips) add(chip, row.id);
+  for (const row of layout.rows) for (const chip of row.chips) add(aboveWall(map, row, chip), row.id);
   for (const chip of addShelf(map)) add(chip, 'shelf');
 }
+
+/** A policy that has the line above its row to itself stands above its wall. */
+function aboveWall(map: MapDrawing, row: PlacedRow, chip: Placed<Chip>): Placed<Chip> {
+  if (!isPolicy(chip) || map.layout.side !== 'none' || row.chips.length > 1) return chip;
+  const items = map.cells.get(row.id)?.flatMap((cell) => cell.items) ?? [];
+  const [wall] = items.flatMap((item) => wallOf(map, item) ?? []);
+  if (wall === undefined) return chip;
+  const { area } = chip;
+  const x = clamp(centre(wall).x - area.width / 2, area.x, right(row.cells) - GAP - area.width);
+  return { ...chip, area: { ...area, x } };
+}
+
+const isPolicy = ({ key }: Chip): boolean => key.startsWith('NetworkPolicy/');
 
 function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Placed<Chip>): void {
   const { key, kind, name, status = '', isBad, entrance, area } = chip;
@@ -42,12 +57,15 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
   // The kind says more than the end of the name does, except of an entrance or of what somebody has to repair.
   const dropsKind = short !== name && (entrance !== undefined || isBad);
   const ground = chip.colour ? mix(chip.colour, 20) : SURFACE;
+  // Where walls are drawn, a policy has their edge.
+  const edge =
+    isPolicy(chip) && contents.parts.has('status') ? { colour: INK, width: 4 } : { colour: OUTLINE, width: 1.4 };
   const drawing = [
     box(area, {
       radius: 8,
       fill: isBad ? BAD_SURFACE : ground,
-      stroke: isBad ? BAD : isNamed ? BRAND : OUTLINE,
-      strokeWidth: isNamed || isBad ? 2.5 : 1.4,
+      stroke: isBad ? BAD : isNamed ? BRAND : edge.colour,
+      strokeWidth: isNamed || isBad ? 2.5 : edge.width,
     }),
     named(point(area.x + 10, y), dropsKind || !short ? '' : kind, dropsKind ? name : short || kind, {
       width,

@@ -18,6 +18,7 @@ import { SHARED, TEXT } from '../text.ts';
 import { hasTabs } from './row-controls.ts';
 import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
+import { blockingWallOf } from './walls.ts';
 
 /** Half the width of the widest rule on a node of this width. */
 export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 46 : 36);
@@ -105,7 +106,8 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
 export const hasRuleDots = ({ layout }: MapDrawing, bar: PlacedBar): boolean =>
   layout.hasRuleDots && !bar.isThin && hasRules(bar.service);
 
-function addDrop({ sheet }: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, colour: Colour): void {
+function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, colour: Colour): void {
+  const { sheet } = map;
   const width = clamp(item.area.height / (2.6 + row.bars.length), 4, pipeWidth(bar) + (bar.isThin ? 1 : 0));
   const x = dropX(row, bar, item);
   const area = rect(x - width / 2, bar.y - Math.min(width, pipeWidth(bar)) / 2, width, 0);
@@ -113,9 +115,12 @@ function addDrop({ sheet }: MapDrawing, row: PlacedRow, bar: PlacedBar, item: It
   const isFailing = item.pods.some((pod) => pod.isFailing || (pod.tone === BAD && isOff(sheet.state, pod.node)));
   const tip = bar.y + PIPE / 2 + Math.min(8, (item.area.y - bar.y - PIPE / 2) / 2);
   const hasArrow = width > 11 && item.area.y - bar.y > 24 && row.bars.length === 1;
+  const wall = blockingWallOf(map, item);
+  const reached = wall ? { ...area, height: Math.max(width, wall.y - area.y) } : whole;
   const drawing = [
-    box(whole, { radius: width / 2, fill: isFailing ? FAILING_PIPE : colour, isSmooth: true }),
+    box(reached, { radius: width / 2, fill: isFailing ? FAILING_PIPE : colour, isSmooth: true }),
     hasArrow &&
+      wall === undefined &&
       ornament(
         line([point(x - 4, tip - 3), point(x, tip + 2), point(x + 4, tip - 3)], {
           radius: 0,

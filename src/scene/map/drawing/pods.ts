@@ -1,16 +1,14 @@
 /** The pods on their nodes. */
 
-import { policiesOf } from '../../../model/network/network-policies.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import { storeOf } from '../../../model/objects/object-store.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, INK, mix, ON_APP, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
-import { bottom, centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
+import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { doing, remove } from '../../kit/sheet/acts.ts';
 import { MANILA, washed } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { around, box, type Drawing, disc, glyph, line, ornament } from '../../kit/sheet/marks.ts';
+import { around, box, type Drawing, disc, glyph, ornament } from '../../kit/sheet/marks.ts';
 import { restartCount, type Tile, tile, tileBody } from '../../kit/sheet/pods.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
@@ -31,6 +29,7 @@ import { SHARED, TEXT } from '../text.ts';
 import { addCaptions, fitsOnTile, saysKind, waitOn } from './captions.ts';
 import { hueIn, ring } from './shapes.ts';
 import { type MapDrawing, type MapSheet, noteText, type PodPlace, selecting } from './shared.ts';
+import { addWall, blockingWallOf } from './walls.ts';
 
 const DISK = 36;
 /** A smaller tile has no room for a badge, and one that is smaller still has none for its icon. */
@@ -69,7 +68,6 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
   const { sheet, contents } = map;
   const { id, pods, area, isCount } = item;
   const [first] = pods;
-  if (contents.parts.has('status')) addWall(sheet, item);
   const { key, pod, word } = first;
   const isNamed = pods.some((one) => contents.roles.isSubject(one.key));
   const look = { ...first.tile, colour: hueIn(row, first.tile.colour) };
@@ -78,7 +76,8 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
     isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
     !isCount && area.width >= LEAST.badge && showsRestarts(map) && restartCount(area, podState(pod).restarts, true),
-    cornerBadge(item, wait),
+    // A pod that requests do not reach is not at fault.
+    (wait !== undefined || blockingWallOf(map, item) === undefined) && cornerBadge(item, wait),
   ];
   const spoken = isCount ? SHARED.pod.counted(countOf(pods), titleOf(row)[1]) : podLabel(sheet.state, pod);
   const more = [word, (first.eviction ?? wait)?.words].filter((words) => words && !spoken.includes(words));
@@ -96,16 +95,7 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
     ...(!isCount && { arrival: arrivalOf(map, first, area) }),
     ...(!isCount && area.width >= TARGET && deletionOf(map, first)),
   });
-}
-
-/** A NetworkPolicy that guards the way into a pod is a wall around it, as in the picture of that idea. */
-function addWall(sheet: Sheet, { id, area, pods: [{ pod }] }: Item): void {
-  if (policiesOf(storeOf(sheet.state), 'Ingress', pod).length === 0) return;
-  const strokeWidth = clamp(area.height * 0.08, 4, 8);
-  const wall = inset(area, -1.5 * strokeWidth);
-  // It is open at the foot, where the pod's name stands.
-  const corners = [point(wall.x, bottom(area)), wall, point(right(wall), wall.y), point(right(wall), bottom(area))];
-  sheet.add(`wall/${id}`, line(corners, { radius: wall.height * 0.26, stroke: INK, strokeWidth }), { glides: true });
+  addWall(map, item);
 }
 
 function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: boolean): Drawing {

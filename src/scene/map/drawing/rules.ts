@@ -56,6 +56,8 @@ const LEAST_WIDTH = 38;
 const JUNCTION = 22;
 const MOST_SPOKEN = 6;
 const LEAST_FOR_MODE = 90;
+/** From a rule's middle to its name, which leaves room for an outline around the rule. */
+const BELOW_RING = 33;
 const DOTS = {
   wrong: { fill: BAD, stroke: BAD },
   leaving: { fill: WARN, stroke: WARN },
@@ -198,7 +200,7 @@ function addMode({ sheet, layout, cells }: MapDrawing, row: PlacedRow, bar: Plac
   const mode = modeOn(sheet.state, column.node ?? '');
   const isFirst = row === layout.rows.find(({ bars }) => bars.length > 0) && bar === row.bars.at(-1);
   if (!mode || !isFirst || row.cells.height < LEAST_FOR_MODE) return;
-  const at = point(Math.max(column.ruleX, column.area.x + 6 + widthOf(mode) / 2), bar.y + HEIGHT - 2);
+  const at = point(Math.max(column.ruleX, column.area.x + 6 + widthOf(mode) / 2), bar.y + BELOW_RING);
   const words = text(at, mode, { width: widthOf(mode), colour: SOFT, isName: true });
   const items = cells.get(row.id)?.find((cell) => cell.column === column)?.items ?? [];
   // A pod's drop comes down to it from the pipe.

@@ -167,7 +167,10 @@ function tiled(
     ? room.x + (isIndented ? 40 : 24)
     : room.x + Math.min(0.16 * room.width, isIndented ? 60 : 40);
   const height = row.isThin ? size : Math.max(size, TWO_LINES);
-  const beside = rect(start + size + 10, top + (size - height) / 2, right(room) - start - size - 10, height);
+  // Two lines rise towards the pipe before they touch what stands below the row.
+  const highest = Math.max(room.y, room.y + room.height - height - GAP);
+  const besideY = row.isThin ? top : Math.min(top + (size - height) / 2, highest);
+  const beside = rect(start + size + 10, besideY, right(room) - start - size - 10, height);
   const areNamesBeside = linesBelow < 2 && beside.width >= CAPTION;
   if (other === undefined && areNamesBeside) return { items: [itemAt(only, start, top, beside)] };
   const pitch =

@@ -128,7 +128,10 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
       nodesFoot,
       side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, low) : -plateHeight),
     );
-  const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
+  // The list of a story's steps takes its room from the pods, and leaves the control plane its name.
+  const isLowForList = sheet.focus.chain?.isOpened === true && !isSteady && (fit.fullHeight ?? 0) >= LOW_SHEET;
+  const lacksPlates = isTight && !(isLowForList && contents.plannedRows === 1);
+  const planeHeight = plane && !isBeside ? heightBelow(plane, lacksPlates) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
   const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
@@ -172,7 +175,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     plane &&
     (isBeside
       ? planeBeside(sheet, plane, frame, { isLow, isFootLow, annexWidth })
-      : planeBelow(sheet, plane, planeRoom, isTight));
+      : planeBelow(sheet, plane, planeRoom, lacksPlates));
   const shelfY = shelfTop(side, placedPlane, bottom(planeRoom), shelf.height);
   const topRoom = rect(isBeside ? start : margin, 0, end - (isBeside ? start : margin), trayTop);
   return {

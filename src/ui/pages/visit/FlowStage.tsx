@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { linksOf } from '../../../scene/kit/chain.ts';
-import type { Chain } from '../../../scene/kit/focus.ts';
+import { boxesFor, type Chain } from '../../../scene/kit/focus.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import type { Box, Scene, View } from '../../../scene/kit/scene.ts';
 import { illustration } from '../../../scene/kit/staging.ts';
@@ -14,6 +14,7 @@ import { Flow } from '../../stage/Flow.tsx';
 import { mapView } from './map-view.ts';
 import { beatOf, isOnMap, planOf, stepTelling } from './steps.ts';
 import { type Controls, descriptionOf, Targets } from './Targets.tsx';
+import { TEXT } from './text.ts';
 import type { Tour, TourState } from './tour.ts';
 import styles from './visit.module.css';
 
@@ -82,12 +83,20 @@ function outlinedAt({ step, story, detour }: TourState): readonly string[] | und
   return isOfNewPod ? beatOf(story, 'created')?.objects.slice(0, 1) : planOf(step).outlines;
 }
 
-/** The steps that the visit has told, with the short name that it has for the node. */
+/** The steps that the visit has told, with its short name for the node. The controllers share a box, and so a number. */
 function chainOf({ story, cut }: TourState): Chain {
   const node = cut?.node ?? '';
   const links = linksOf(story, (beat) => stepTelling(beat) !== undefined);
+  const [first, ...later] = links.filter(({ actors }) => actors.flatMap(boxesFor).includes('controller-manager'));
   return {
-    links: links.map((link) => ({ ...link, what: link.what.replace(node, shortHost(node)) })),
+    links: links
+      .filter((link) => !later.includes(link))
+      .map((link, i) => ({
+        ...link,
+        number: i + 1,
+        what: link.what.replace(node, shortHost(node)),
+        ...(link === first && { ...TEXT.controllers, changed: undefined }),
+      })),
     isOpened: true,
     leadsBack: true,
   };

@@ -29,7 +29,9 @@ interface NarratorProps {
 export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: NarratorProps): ReactNode {
   const state = useStore(tour.store);
   const { mirror } = useSession();
-  const { step, detour } = state;
+  const { step, detour, shown } = state;
+  // The words of a later step need its cluster.
+  const isResuming = shown === undefined && step !== 'start';
   // It is said once for each place, so that the words do not change while they are read.
   const told = useMemo(() => narrationOf(state, mirror), [state, mirror]);
   // The reply to a wrong answer takes the second line, so a question that stood there moves up.
@@ -52,28 +54,28 @@ export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: Narra
             <DetourWords />
           </Boundary>
         ) : (
-          <p key={rest} data-wrong={turn && tried && ''}>
-            <b>{lead}</b> <span>{rest}</span>
-          </p>
+          !isResuming && (
+            <p key={rest} data-wrong={turn && tried && ''}>
+              <b>{lead}</b> <span>{rest}</span>
+            </p>
+          )
         )}
       </div>
       <div className={styles.choices}>
-        {turn ? (
-          turn.options
-            .filter(({ caption }) => caption)
-            .map((option) => (
-              <button
-                key={option.id}
-                type="button"
-                data-tried={option.id === tried?.id}
-                onClick={() => onChoose(option)}
-              >
-                {option.caption}
-              </button>
-            ))
-        ) : (
-          <Choices tour={tour} {...ways} />
-        )}
+        {turn
+          ? turn.options
+              .filter(({ caption }) => caption)
+              .map((option) => (
+                <button
+                  key={option.id}
+                  type="button"
+                  data-tried={option.id === tried?.id}
+                  onClick={() => onChoose(option)}
+                >
+                  {option.caption}
+                </button>
+              ))
+          : !isResuming && <Choices tour={tour} {...ways} />}
       </div>
       <div className={styles.progress}>
         <button type="button" disabled={step === 'start'} onClick={onBack}>

@@ -1,5 +1,5 @@
 /** The buttons over a picture: its plugs, the numbers of its steps, and the boxes that can be chosen. */
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { inset } from '../../../scene/kit/geometry.ts';
 import type { Box } from '../../../scene/kit/scene.ts';
 import { TEXT } from './text.ts';
@@ -38,10 +38,10 @@ export function Targets({
           onClick={() => onStep(action.place)}
         />
       );
-    // A node is chosen anywhere in its column.
+    // A node's ring is around its plate, but it is chosen anywhere in its column.
     const tray = boxes.find((one) => one.id === `tray/${id}`);
     // The ring around a pod keeps clear of its captions.
-    const { x, y, width, height } = tray ?? (box.pods ? inset(box, -3, -1) : box);
+    const { x, y, width, height } = box.pods ? inset(box, -3, -1) : box;
     const option = options.find((one) => one.id === id && one.caption === undefined);
     const isPlug = id.startsWith('plug/') && action !== undefined;
     return (
@@ -50,7 +50,7 @@ export function Targets({
           key={id}
           type="button"
           className={isPlug ? styles.plug : styles.target}
-          style={{ left: x, top: y, width, height }}
+          style={{ left: x, top: y, width, height, '--above': tray && `${y - tray.y}px` } as CSSProperties}
           aria-label={label}
           title={isPlug ? label : undefined}
           data-tried={id === tried?.id}

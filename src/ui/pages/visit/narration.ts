@@ -1,7 +1,6 @@
 /** What the narrator says at a step. Its names and numbers are the cluster's. */
 import { shortHost } from '../../../model/machines/short-host.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { outageOf } from './outage.ts';
 import { beatOf, chosenNode } from './steps.ts';
 import { TEXT } from './text.ts';
@@ -24,10 +23,6 @@ export function narrationOf({ step, story, cut, picked }: TourState, state: Clus
     case 'rules':
     case 'board':
       return { ...steps[step], rest: steps[step].rest(dead) };
-    case 'endpoint': {
-      const { ready, all } = countEndpoints(state, 'Service/default/shop');
-      return { ...steps.endpoint, lead: steps.endpoint.lead(ready, all) };
-    }
     case 'wanted':
       return { ...steps.wanted, rest: steps.wanted.rest(outageOf(state).running) };
     case 'placed': {

@@ -67,13 +67,15 @@ export class Tour {
     this.#stopWatching = live.mirror.subscribe('frame', () => this.#watch());
     const { step = 'start', cut, picked } = bookmark ?? {};
     if (cut === undefined || !STEPS.includes(step)) this.restart();
-    else
+    else {
+      this.store.setState({ step });
       this.#then(async () => {
         await this.#create();
         await this.#stepper.passTo(Math.min(cut.at, LONGEST_CALM_MS));
-        await this.#cut(cut.node);
+        await this.#cut(cut.node, step);
         await this.#show(step, picked);
       });
+    }
   }
 
   get bookmark(): Bookmark {
@@ -198,10 +200,10 @@ export class Tour {
     await this.#stepper.passTo(mirror.now + 1);
   }
 
-  async #cut(node: string): Promise<void> {
+  async #cut(node: string, step: Step = 'cut'): Promise<void> {
     const { mirror } = this.#live;
     await this.#switchPower(node);
-    this.store.setState({ step: 'cut', cut: { node, at: mirror.faults[0]?.since ?? mirror.now } });
+    this.store.setState({ step, cut: { node, at: mirror.faults[0]?.since ?? mirror.now } });
   }
 
   async #leaveScript(node: string): Promise<void> {

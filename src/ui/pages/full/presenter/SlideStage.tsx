@@ -4,6 +4,7 @@ import { controlsOf, type Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { onSlide } from '../../../lessons/guide/on-slide.ts';
+import { colourStore } from '../../../lessons/player/colours.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
 import { isPictureOfDetour, keepsPicture, narrowingOf } from '../../../lessons/player/stop-view.ts';
@@ -12,7 +13,6 @@ import { useSession } from '../../../session/context.ts';
 import { usePreferences, useView } from '../../../session/selectors.ts';
 import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
 import { useSelectionMenu } from '../parts/use-selection-menu.tsx';
-import { colourStore } from './detour-picture.ts';
 import { isLive } from './what-if.ts';
 
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */

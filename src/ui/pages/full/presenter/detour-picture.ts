@@ -2,24 +2,20 @@
  * A detour keeps the picture of its slide while that can show what happens. Then comes the plain cluster, and the map
  * comes last. Apps keep their colours throughout.
  */
-import { Apps, type KeptColours } from '../../../../scene/kit/apps.ts';
 import { type Account, PictureWatch } from '../../../../scene/kit/can-show.ts';
 import type { Size } from '../../../../scene/kit/geometry.ts';
-import { createImmerStore } from '../../../kit/immer-store.ts';
+import { forgetColours, keepColours } from '../../../lessons/player/colours.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { PLAIN_CLUSTER, showsPicture } from '../../../lessons/player/stop-view.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { answerStore } from '../../../session/narration/answer.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
-import { perSession } from '../../../session/per-session.ts';
 import { sceneNow } from '../../../session/scene-now.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 
 /** The room of a detour's picture in the scene's units, which is about the same on every projector. */
 export const DETOUR_ROOM: Size = { width: 764, height: 304 };
-
-export const colourStore = perSession(() => createImmerStore<{ readonly colours?: KeptColours }>({}));
 
 /** Gives up the slide's picture for the rest of the detour. */
 export function changeToMap(session: Session): void {
@@ -98,7 +94,7 @@ function watchPicture(session: Session): () => void {
   return () => {
     isOver = true;
     for (const stop of stops) stop();
-    colourStore(session).setState({ colours: undefined });
+    forgetColours(session);
   };
 }
 
@@ -112,13 +108,4 @@ function accountOf(session: Session): Account {
     steps: story && story.since >= since ? story.beats.filter(({ from }) => from <= until) : [],
     lines: lines.filter(({ at }) => at >= since && at <= until),
   };
-}
-
-function keepColours(session: Session): void {
-  const { mirror, view } = session;
-  const store = colourStore(session);
-  const kept = store.getState().colours;
-  const { colours } = new Apps(view.getState().narrow?.(mirror) ?? mirror, undefined, kept);
-  if (kept === undefined || Object.keys(colours).some((name) => !(name in kept)))
-    store.setState({ colours: { ...kept, ...colours } });
 }

@@ -1,5 +1,6 @@
 import { lazy, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { type LessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
 import { stagingOf } from '../../../../lessons/format/stop-picture.ts';
@@ -8,6 +9,7 @@ import { FIRST_VIEW, isLessonMap } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Icon } from '../../../kit/icons.tsx';
+import { colourStore, keepColours } from '../../../lessons/player/colours.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { narrowingOf, showOwnView, viewOf } from '../../../lessons/player/stop-view.ts';
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
@@ -114,6 +116,7 @@ function useStaging(isAside: boolean): void {
   const stop = useLesson(stopOf);
   const isSilent = useLesson(isAsking);
   const crop = useCrop();
+  const { colours } = useStore(colourStore(session));
   useEffect(() => {
     session.view.setState({
       ledBy: 'task',
@@ -121,11 +124,15 @@ function useStaging(isAside: boolean): void {
         controls: { allowed: isSilent || isAside ? [] : undefined },
         secrets: { answer: isSilent },
       }),
-      memory: { crop },
+      memory: { crop, colours },
       narrow: isAside ? undefined : narrowingOf(session),
     });
     return () => session.view.setState({ ledBy: undefined, staging: undefined, memory: undefined, narrow: undefined });
-  }, [session, stop, isSilent, isAside, crop]);
+  }, [session, stop, isSilent, isAside, crop, colours]);
+  useEffect(() => {
+    keepColours(session);
+    return session.mirror.subscribe('frame', () => keepColours(session));
+  }, [session]);
 }
 
 /** Shows all parts of the cluster for as long as `isWhole` lasts, also when the lesson directs the stage anew. */
