@@ -23,6 +23,7 @@ import {
   centre,
   clamp,
   distanceTo,
+  inset,
   overlaps,
   type Point,
   pathOf,
@@ -205,7 +206,8 @@ function addMode({ sheet, layout, cells }: MapDrawing, row: PlacedRow, bar: Plac
   const items = cells.get(row.id)?.find((cell) => cell.column === column)?.items ?? [];
   // A pod's drop comes down to it from the pipe.
   const taken = items.map(({ area }) => rect(centre(area).x - PIPE / 2, bar.y, PIPE, area.y - bar.y));
-  if (![...taken, ...items.map(({ area }) => area)].some((area) => overlaps(area, boundsOf(words))))
+  const letters = inset(boundsOf(words), 0, 4);
+  if (![...taken, ...items.map(({ area }) => area)].some((area) => overlaps(area, letters)))
     sheet.add(`mode/${column.id}`, words, { glides: true });
 }
 

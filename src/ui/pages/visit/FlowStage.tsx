@@ -2,19 +2,16 @@
 import '@xyflow/react/dist/base.css';
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { shortHost } from '../../../model/machines/short-host.ts';
-import { linksOf } from '../../../scene/kit/chain.ts';
-import { boxesFor, type Chain } from '../../../scene/kit/focus.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import type { Box, Scene, View } from '../../../scene/kit/scene.ts';
 import { illustration } from '../../../scene/kit/staging.ts';
 import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
 import { Flow } from '../../stage/Flow.tsx';
+import { chainOf } from './chain.ts';
 import { mapView } from './map-view.ts';
-import { beatOf, isOnMap, planOf, stepTelling } from './steps.ts';
+import { beatOf, isOnMap, planOf } from './steps.ts';
 import { type Controls, descriptionOf, Targets } from './Targets.tsx';
-import { TEXT } from './text.ts';
 import type { Tour, TourState } from './tour.ts';
 import styles from './visit.module.css';
 
@@ -81,25 +78,6 @@ function outlinedAt({ step, story, detour }: TourState): readonly string[] | und
   if (detour !== undefined) return undefined;
   const isOfNewPod = step === 'created' || step === 'placed';
   return isOfNewPod ? beatOf(story, 'created')?.objects.slice(0, 1) : planOf(step).outlines;
-}
-
-/** The steps that the visit has told, with its short name for the node. The controllers share a box, and so a number. */
-function chainOf({ story, cut }: TourState): Chain {
-  const node = cut?.node ?? '';
-  const links = linksOf(story, (beat) => stepTelling(beat) !== undefined);
-  const [first, ...later] = links.filter(({ actors }) => actors.flatMap(boxesFor).includes('controller-manager'));
-  return {
-    links: links
-      .filter((link) => !later.includes(link))
-      .map((link, i) => ({
-        ...link,
-        number: i + 1,
-        what: link.what.replace(node, shortHost(node)),
-        ...(link === first && { ...TEXT.controllers, changed: undefined }),
-      })),
-    isOpened: true,
-    leadsBack: true,
-  };
 }
 
 function sceneAt(state: TourState, ...given: Parameters<View>): VisitScene {

@@ -7,11 +7,14 @@ import type { ToWorker } from '../../../model/channel/messages.ts';
 import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
 import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { Stepper } from '../../../replay/stepper.ts';
+import { askedScene } from '../../../scene/kit/answered.ts';
 import { COMPONENT_PARTS } from '../../../scene/map/parts.ts';
 import { openEngine } from '../../../worker/open.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
+import { chainOf } from './chain.ts';
 import { detourNarrationOf } from './detour-narration.ts';
+import { mapView } from './map-view.ts';
 import { narrationOf } from './narration.ts';
 import { outageOf } from './outage.ts';
 import { beatOf, isFast, partsAt, planOf, STEPS, STOPS, type Step, stopOf } from './steps.ts';
@@ -207,4 +210,22 @@ it.each(['cut', 'endpoint', 'placed'] as const)('resumes at a bookmark of the st
   tour.back();
   await comesTo(STOPS[STOPS.indexOf(step) - 1] as Step);
   await expectTrueWords(tour);
+});
+
+it.each([
+  ['rules', [/^mode\/.*iptables/]],
+  ['created', [/^word\/.*Terminating/]],
+  ['whole', [/^node\/.*Control.plane/, /^chain\/2 .*Controllers/]],
+] as const)('on a phone, the picture of the step %s has what its words speak of', async (step, wanted) => {
+  const { tour, comesTo } = visit(recording, { step, cut: { node: TWO, at: 19_000 } });
+  await comesTo(step);
+  const state = tour.store.getState();
+  const chain = step === 'whole' ? chainOf(state) : undefined;
+  const room = { width: 390, height: 500 };
+  const { boxes } = await askedScene((query) => live.source.query(query), mapView(state, chain), live.mirror, {}, room);
+  const seen = boxes.map(({ id, marks }) =>
+    [id, ...marks.map((mark) => (mark.type === 'text' ? mark.text : ''))].join(' '),
+  );
+  const numbers = chain?.links.map(({ number }) => new RegExp(`^number/${number}/`)) ?? [];
+  for (const pattern of [...wanted, ...numbers]) expect(seen).toContainEqual(expect.stringMatching(pattern));
 });
