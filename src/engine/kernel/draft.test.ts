@@ -46,6 +46,7 @@ it('only the components that draft.ts names change their state in place', () => 
     'cni',
     'containerd',
     'controller-manager',
+    'coredns',
     'etcd',
     'kindnet',
     'kube-proxy',
