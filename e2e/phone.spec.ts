@@ -63,11 +63,53 @@ test('the first lesson needs no typing, and shows the effect of each command', a
   await button(page, RUN).tap();
   await expect(openTask(page, 2)).toBeVisible();
   await expect(printed(page, 'Running')).toBeVisible();
+  await expect(printed(page, /shop +10\.244\.\d+\.\d+ +kind-worker/)).toBeVisible();
+  await expect(page.locator('[data-wide]')).toHaveAttribute('data-wide', 'false');
   await compose(page, 'kubectl logs shop');
   await expect(openTask(page, 3)).toBeVisible();
   await expect(printed(page, 'kubectl logs shop')).toBeVisible();
   await expectUncovered(task(page));
   await expect(prompt(page)).not.toBeFocused();
+});
+
+test('a tap on a pod shows the beginning of its description, and selects it only in that step', {
+  tag: '@long',
+}, async ({ page }) => {
+  await page.goto('learn/first-pod.html#1');
+  await button(page, RUN).tap();
+  await expect(button(page, ONWARD)).toBeEnabled();
+  await page.locator('[data-id="Pod/default/shop"] > button').tap();
+  await expect(page.getByRole('log')).toContainText('Events:');
+  await expect(page.locator('.xterm-rows > div').first()).toContainText('kubectl describe pod shop');
+  await button(page, ONWARD).tap();
+  await expect(openTask(page, 1)).toBeVisible();
+  await expect(page.locator('[data-id="Pod/default/shop"] > button')).toHaveAttribute('aria-pressed', 'false');
+});
+
+test('feedback closes the keyboard, and the words are back after a typed command', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('learn/first-pod.html#2');
+  await tab(page, TERMINAL).tap();
+  await prompt(page).tap();
+  await page.setViewportSize(ABOVE_KEYBOARD);
+  await page.keyboard.type('kubectl get pods\n');
+  await expect(page.getByRole('main').locator('[data-tone]')).toBeVisible();
+  await expect(prompt(page)).not.toBeFocused();
+  await page.setViewportSize(SCREEN);
+  await expectUncovered(button(page, 'kubectl'), 44);
+});
+
+test('a task that waits for the effect of Apply says so, and does not lead back to the file', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.goto('learn/network-policy.html#1');
+  await button(page, RUN).tap();
+  const open = button(page, say('tasks.file.open', { name: 'policy.yaml' }));
+  await open.tap();
+  await apply(page).tap();
+  await page.getByText(say('coach.underWay')).waitFor();
+  await expect(open).toBeHidden();
 });
 
 test('a file is corrected by tapping, and the picture shows what Apply did', { tag: '@long' }, async ({ page }) => {
@@ -94,6 +136,10 @@ test('an example is inserted and adapted, and a file that is refused stays in si
   await page.goto('learn/network-policy.html#2');
   await tab(page, 'policy.yaml').tap();
   await button(page, say('tasks.insert')).tap();
+  await page.setViewportSize(ABOVE_KEYBOARD);
+  await expect(page.locator('.replaced')).toHaveText('NAME');
+  await expectUncovered(page.locator('.cm-scroller'), 200);
+  await page.setViewportSize(SCREEN);
   await button(page, 'shop').tap();
   await expect(line(page, 'app: shop')).toBeVisible();
   for (const key of ['outdent', 'outdent'] as const) await button(page, say(`editor.touch.${key}`)).tap();

@@ -1,7 +1,7 @@
 /** Two rows of buttons below the editor of a touch screen: what fits the cursor's line, and the keys that YAML needs. */
 import { deleteLine, indentLess, indentMore, undo } from '@codemirror/commands';
 import type { Extension } from '@codemirror/state';
-import { type Command, EditorView, showPanel } from '@codemirror/view';
+import { type Command, Decoration, EditorView, showPanel } from '@codemirror/view';
 import { codeInTask, numbersInTask } from '../../kit/task-words.ts';
 import type { Session } from '../../session/session.ts';
 import { breakLine, definitionsOf } from './manifest-help.ts';
@@ -25,9 +25,11 @@ const addLine: Command = (view) => {
   return breakLine(view);
 };
 
+const BEFORE_VALUE = /^[ -]*[\w./-]+: (?= *\S)/;
+
 /** Removes the line's value, or the line if it has none. */
 const erase: Command = (view) => {
-  const [, head] = /^([ -]*[\w./-]+: ) *\S/.exec(lineOf(view).text) ?? [];
+  const head = BEFORE_VALUE.exec(lineOf(view).text)?.[0];
   return head === undefined ? deleteLine(view) : rewrite(view, head);
 };
 
@@ -59,6 +61,17 @@ function iconOf(d: string): Element {
 const rowOf = (className: string, ariaLabel: string): HTMLElement =>
   Object.assign(document.createElement('div'), { className, role: 'group', ariaLabel });
 
+const REPLACED = Decoration.mark({ class: 'replaced' });
+
+/** The value in the cursor's line, whose place an offer takes. */
+const replacedValue = EditorView.decorations.compute(['doc', 'selection'], ({ doc, selection }) => {
+  const { from, to, text } = doc.lineAt(selection.main.head);
+  const head = BEFORE_VALUE.exec(text)?.[0];
+  return Decoration.set(head === undefined ? [] : REPLACED.range(from + head.length, to));
+});
+
+const OFFER_COLOUR = 'color-mix(in srgb, var(--brand) 14%, var(--surface))';
+
 const LOOK = EditorView.theme({
   '&.cm-editor.cm-editor .cm-panels': { display: 'block' },
   '.offers, .keys': { display: 'flex', gap: '0.375rem', height: '2.75rem', padding: '0 0.5rem' },
@@ -69,8 +82,14 @@ const LOOK = EditorView.theme({
     flex: 'none',
     padding: '0 0.75rem',
     borderRadius: 'var(--radius-m)',
-    background: 'color-mix(in srgb, var(--brand) 14%, var(--surface))',
+    background: OFFER_COLOUR,
     font: 'var(--text-l) var(--mono)',
+  },
+  '&:has(.offers button) .replaced': {
+    borderRadius: '0.25rem',
+    outline: '2px solid var(--brand)',
+    outlineOffset: '1px',
+    background: OFFER_COLOUR,
   },
   '.keys button': { flex: '1' },
   '.keys svg': {
@@ -85,6 +104,7 @@ const LOOK = EditorView.theme({
 
 export const touchKeys = (session: Session): Extension => [
   LOOK,
+  replacedValue,
   showPanel.of((view) => {
     const offers = rowOf('offers', TEXT.touch.offers);
     const keys = rowOf('keys', TEXT.touch.keys);

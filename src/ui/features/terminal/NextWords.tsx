@@ -1,9 +1,11 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { codeInTask, numbersInTask } from '../../kit/task-words.ts';
 import { useSession } from '../../session/context.ts';
 import { nextWords } from './next-words.ts';
 import styles from './Terminal.module.css';
+import { showTerminal, terminalsStore } from './terminals.ts';
 import { TEXT } from './text.ts';
 
 interface NextWordsProps {
@@ -18,14 +20,22 @@ interface NextWordsProps {
 
 /** A touch screen has no Tab key and no arrows, so a command is put together from buttons there. */
 export function NextWords({ terminal: id, line, onWord, onEarlier, onErase, onEnter }: NextWordsProps): ReactNode {
-  const { source } = useSession();
+  const session = useSession();
+  const { source } = session;
+  const isAlone = useStore(terminalsStore(session), ({ ids }) => ids.length < 2);
   const [found, setFound] = useState<{ readonly line: string; readonly words: readonly string[] }>();
   useEffect(() => {
+    // The words for an empty line need no query, so they overtake those for the line before it.
+    let isCurrent = true;
     const complete = async (text: string) =>
       (line !== '' && (await source.query({ ask: 'completions', id, line: text }))) || [];
-    void Promise.all([complete(line), complete(line.replace(/\S*$/, '-'))]).then(([completions, flags]) =>
-      setFound({ line, words: nextWords(line, { completions, flags, code: codeInTask(), numbers: numbersInTask() }) }),
-    );
+    void Promise.all([complete(line), complete(line.replace(/\S*$/, '-'))]).then(([completions, flags]) => {
+      const sources = { completions, flags, code: codeInTask(), numbers: numbersInTask() };
+      if (isCurrent) setFound({ line, words: nextWords(line, sources) });
+    });
+    return () => {
+      isCurrent = false;
+    };
   }, [source, id, line]);
   const words = found?.line === line ? found.words : [];
   return (
@@ -38,6 +48,15 @@ export function NextWords({ terminal: id, line, onWord, onEarlier, onErase, onEn
           </Button>
         ))}
       </div>
+      {isAlone && (
+        <Button
+          look="plain"
+          className={styles.another}
+          icon="plus"
+          label={TEXT.another}
+          onClick={() => showTerminal(session)}
+        />
+      )}
       <Button look="plain" icon="chevronUp" label={TEXT.words.earlier} onClick={onEarlier} />
       <Button look="plain" icon="backspace" label={TEXT.words.erase} disabled={line === ''} onClick={onErase} />
       <Button look="primary" disabled={line === ''} onClick={onEnter}>

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
 import { Button } from '../../kit/Button.tsx';
+import { TOUCH, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
@@ -17,6 +18,8 @@ export function TerminalBar(): ReactNode {
   const session = useSession();
   const ids = useStore(terminalsStore(session), (state) => state.ids);
   const hasSeveral = ids.length > 1;
+  // A touch screen has the plus among its keys.
+  if (useMedia(TOUCH) && !hasSeveral) return null;
   return (
     <nav className={styles.bar} aria-label={TEXT.terminals} data-several={hasSeveral}>
       {hasSeveral && ids.toSorted((one, other) => Number(one) - Number(other)).map((id) => <Tab key={id} id={id} />)}

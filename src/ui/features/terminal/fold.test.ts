@@ -52,8 +52,23 @@ it('moves the columns of a table closer together, as far as it takes and only if
     '$ kubectl get pods\nNAME  READY  STATUS   RESTARTS\nweb   1/1    Running  3 (9s ago)\n',
   );
   expect(squeezed(table, 29)).toBe('$ kubectl get pods\nNAME READY STATUS  RESTARTS\nweb  1/1   Running 3 (9s ago)\n');
-  expect(squeezed(table, 28)).toBe(table);
   expect(painted('web 1/1 Running 0')).not.toBe('web 1/1 Running 0');
+});
+
+it('continues a table below itself on a narrow screen, and repeats the names', () => {
+  const table = 'NAME   READY   STATUS    IP           NOMINATED NODE\nshop   1/1     Running   10.244.1.2   <none>\n';
+  expect(squeezed(table, 32).split('\n')).toEqual([
+    'NAME  READY  STATUS   IP',
+    'shop  1/1    Running  10.244.1.2',
+    '',
+    'NAME  NOMINATED NODE',
+    'shop  <none>',
+    '',
+  ]);
+  const nameless = table.replace('NAME', 'TYPE');
+  expect(squeezed(nameless, 32)).toBe(nameless);
+  const wide = table.replace('<none>', 'n'.repeat(60));
+  expect(squeezed(wide, 70)).toBe(wide);
 });
 
 it('counts two cells for a Chinese character, in output and in what is typed', () => {

@@ -46,7 +46,10 @@ export function tableWidth(text: string): number {
 /** kubectl leaves so many spaces between two columns. */
 const GAP = 3;
 
-/** Moves the columns of each table closer together, if that makes it fit. */
+/** A screen with no more columns than this is a phone's, where most of a wide table would be out of sight. */
+const NARROW = 58;
+
+/** Moves the columns of each table closer together, if that makes it fit. Otherwise a narrow screen splits it. */
 export const squeezed = (text: string, columns: number): string =>
   text.replace(/(^(?!.*\$ ).*\S {3,}\S.*\n)+/gm, (table) => squeezedTable(table, columns));
 
@@ -58,10 +61,36 @@ function squeezedTable(table: string, columns: number): string {
   const isFreeBefore = (start: number): boolean => rows.every((row) => row.slice(start - GAP, start).trim() === '');
   const starts = [...first.matchAll(/(?<= {3})\S/g)].map(({ index }) => index).filter(isFreeBefore);
   const less = Math.ceil(excess / starts.length);
-  if (less >= GAP) return table;
+  if (less >= GAP) return columns <= NARROW ? splitTable(table, [0, ...starts], columns) : table;
   const closer = (row: string): string =>
     starts.reduceRight((rest, start) => rest.slice(0, start - less) + rest.slice(start), row);
   return rows.map(closer).join('\n');
+}
+
+/** The columns that do not fit go on in further tables below, each of which repeats the names. */
+function splitTable(table: string, starts: readonly number[], columns: number): string {
+  const rows = table.trimEnd().split('\n');
+  const all = starts.map((start, i) => rows.map((row) => row.slice(start, starts[i + 1]).trimEnd()));
+  const names = all.find(([heading]) => heading === 'NAME');
+  if (names === undefined) return table;
+  const written = (part: readonly string[][], gap: number): string[] => {
+    const widths = part.map((cells) => Math.max(...cells.map(({ length }) => length)) + gap);
+    return rows.map((_, y) =>
+      part
+        .map((cells, x) => (cells[y] ?? '').padEnd(widths[x] ?? 0))
+        .join('')
+        .trimEnd(),
+    );
+  };
+  const fits = (part: readonly string[][]): boolean => written(part, GAP - 1).every((row) => cellsIn(row) <= columns);
+  const parts = [all.splice(0, all.indexOf(names) + 1)];
+  for (const cells of all) {
+    const last = parts.at(-1) ?? [];
+    if (last.length === 1 || fits([...last, cells])) last.push(cells);
+    else parts.push([names, cells]);
+  }
+  // The full gap tells `folded` that a row which is still too long belongs to a table.
+  return parts.map((part) => `${written(part, fits(part) ? GAP - 1 : GAP).join('\n')}\n`).join('\n');
 }
 
 /** Breaks long lines between their words. The columns of a table stay in one row, and are reached by scrolling sideways. */

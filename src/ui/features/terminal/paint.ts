@@ -8,8 +8,8 @@ const RED = '\x1b[31m';
 const GREEN = '\x1b[32m';
 const CYAN = '\x1b[36m';
 /** A pod's status in a table. A pod that runs is well only if all of its containers are ready. */
-const WELL = / (\d+)\/\1 {1,9}Running(?= +\d)/;
-const UNWELL = /(?<=\d\/\d+ {1,9})(\w*(Error|BackOff)|ErrImagePull|OOMKilled|Evicted)(?= +\d)/;
+const WELL = / (\d+)\/\1 {1,9}Running(?= +\d|$)/;
+const UNWELL = /(?<=\d\/\d+ {1,9})(\w*(Error|BackOff)|ErrImagePull|OOMKilled|Evicted)(?= +\d|$)/;
 const ERROR =
   /^(error:|Error from server|Unable to connect|The connection to the server|The \S+ "\S+" is invalid|curl: \()/;
 /** The first colour after the sixteen is the one of marked lines. */

@@ -5,6 +5,7 @@ import { cellsIn } from '../../../words/writing.ts';
 import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../kit/colours.ts';
+import { TOUCH } from '../../kit/use-media.ts';
 import { broken, rowsOf, squeezed, startOf, tableWidth } from './fold.ts';
 import { FAINT, painted, plain, RESET, TYPED, themeIn } from './paint.ts';
 import { openStrictly } from './strict-styles.ts';
@@ -146,7 +147,11 @@ export class Screen {
         ? painted(squeezed(subtitled(fresh.slice(0, away)), cols), undefined, cols) + '\n'.repeat(rows - 1) + HOME
         : '';
     const lines = squeezed(subtitled(fresh.slice(away, end), text.slice(0, text.length - fresh.length)), cols);
-    const whole = earlier + painted(lines, this.marked, cols) + (end > lineStart ? '\n' : '');
+    const recent = painted(lines, this.marked, cols);
+    const whole = earlier + recent + (end > lineStart ? '\n' : '');
+    // A phone shows so few rows that the end of a long output says nothing about what it is.
+    const isReadFromTop =
+      isAtPrompt && this.draft.text === '' && recent.split('\n').length >= rows && matchMedia(TOUCH).matches;
     const start = isNew ? ERASE_ALL : this.backToLineStart();
     const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');
     this.drawn = { edition, length: from + text.length - (fresh.length - end) };
@@ -155,7 +160,7 @@ export class Screen {
       const isBehind = this.state === 'behind';
       this.state = 'idle';
       this.noteWidth();
-      if (whole !== '' && this.marked) this.showMarked();
+      if (isReadFromTop || (whole !== '' && this.marked)) this.scrollBack(isReadFromTop);
       this.condenseFor(fresh.slice(away));
       if (isBehind) this.draw();
     });
@@ -177,16 +182,18 @@ export class Screen {
     this.fitIn();
   }
 
-  /** Scrolls back to the first marked line of the last command's output, if that has left the screen. */
-  private showMarked(): void {
+  /** Scrolls back to the first marked line of the last command's output, or else to the command, if that has left the screen. */
+  private scrollBack(toCommand: boolean): void {
     const buffer = this.xterm.buffer.active;
     let first: number | undefined;
-    for (let y = buffer.baseY + buffer.cursorY - 1; y >= 0; y--) {
+    let y = buffer.baseY + buffer.cursorY - 1;
+    for (; y >= 0; y--) {
       const line = buffer.getLine(y)?.translateToString(true) ?? '';
       if (line.startsWith('$ ')) break;
       if (this.marked?.test(line)) first = y;
     }
     if (first !== undefined && first < buffer.baseY) this.xterm.scrollToLine(Math.max(0, first - 1));
+    else if (first === undefined && toCommand && y < buffer.baseY) this.xterm.scrollToLine(Math.max(0, y));
   }
 
   private backToLineStart(): string {

@@ -129,6 +129,8 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
     if (!canInsert) return noteDraft(session, name, { insert: undefined });
     const insert = (lines: string): void => {
       pasteBelow(view, mark, lines);
+      // The example makes room once the laptop has it.
+      saveFiles(session);
       // A phone's keyboard would hide what was inserted.
       if (!isTouch) view.focus();
     };

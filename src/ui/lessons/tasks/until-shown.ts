@@ -27,9 +27,9 @@ export function holdTicks(session: Session): () => void {
 
 /**
  * Waits until the picture has caught up, and after a step's last task until the customers have had time to recover.
- * False if the reader has left or restarted the step.
+ * False if the reader has left or restarted the step. `onSlow` hears that the wait is long enough to be noticed.
  */
-export async function untilShown(session: Session, isLast: boolean): Promise<boolean> {
+export async function untilShown(session: Session, isLast: boolean, onSlow?: () => void): Promise<boolean> {
   const picture = pictureOf(session);
   if (!picture.isBehind && !(isLast && mainUsers(session.mirror.users)?.isAsking)) return true;
   const store = lessonStore(session);
@@ -43,6 +43,7 @@ export async function untilShown(session: Session, isLast: boolean): Promise<boo
     // What a prediction is about may be over in a few seconds.
     const isRecovering = isLast && !stopOf(begun)?.question && areCustomersFailing(session.mirror);
     if (!isSameStep || !(picture.isBehind || isRecovering)) break;
+    onSlow?.();
   }
   stop();
   return isSameStep;

@@ -91,7 +91,8 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
         session,
         marksOf(asked).map(({ isDone, early }) => ({ isDone, early })),
       );
-      if (!(await untilShown(session, areAllDone(marks)))) return;
+      const sayToWatch = (): void => latestStore(session).setState({ underWay: open });
+      if (!(await untilShown(session, areAllDone(marks), sayToWatch))) return;
     }
     keepMarks(session, marks);
   } catch (error) {

@@ -20,7 +20,7 @@ export function Actions({ homework, links, own, children }: ActionsProps) {
   const session = useSession();
   const isFirst = useLesson(({ index }) => index === 0);
   return (
-    <div className={styles.actions}>
+    <div className={styles.actions} data-actions="">
       <div className={styles.links}>
         {!homework && !isFirst && (
           <button type="button" onClick={() => void previous(session)}>

@@ -10,6 +10,7 @@ import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
 import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
+import { useShortColumn } from './use-short-column.ts';
 import { useVisibleRoom } from './use-turns.ts';
 
 /** `tasks` are done in the picture, and the terminal only echoes them. */
@@ -51,9 +52,11 @@ export function Frame({
   const crop = useCrop();
   const page = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLDivElement>(null);
+  const column = useRef<HTMLElement>(null);
   const isDocked = turn !== undefined;
   useSteadyPicture(page, turn === 'picture' ? step : undefined);
   useVisibleRoom(frame);
+  useShortColumn(column, isDocked);
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
   const tools = below && (
     <section className={styles.below} aria-label={TEXT.panels.label}>
@@ -90,7 +93,7 @@ export function Frame({
         <EarlierVersion />
       </header>
       <div ref={page} className={styles.page}>
-        <main className={styles.column} data-task="">
+        <main ref={column} className={styles.column} data-task="">
           {words}
           {children}
         </main>

@@ -19,7 +19,7 @@ import { TEXT } from '../../../lessons/tasks/text.ts';
 import { holdTicks } from '../../../lessons/tasks/until-shown.ts';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
-import { openView } from '../../../session/view.ts';
+import { openView, select } from '../../../session/view.ts';
 import { KeepCrop, useCrop } from './crop.ts';
 import { FreePlay } from './FreePlay.tsx';
 import Furniture from './Furniture.tsx';
@@ -59,6 +59,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   useStaging(isWhole || isEarlier);
   useWhole(isWhole);
   useTarget();
+  useSelectionWithin(`${index} ${own}`);
   const map = useMap(isWhole || isEarlier);
   const hasOwnCustomers = isLessonMap(address) && map?.only?.includes('users');
   return (
@@ -102,6 +103,13 @@ function useMap(isAside: boolean): LessonMap | undefined {
   const lesson = useLesson((state) => state.lesson);
   const index = useLesson((state) => state.index);
   return lesson === undefined || isAside || lesson.stops[index]?.outage ? undefined : mapAt(lesson, index);
+}
+
+/** What the reader has selected in one step's picture is not selected in the next one. */
+function useSelectionWithin(picture: string): void {
+  const session = useSession();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the selection ends when the picture changes.
+  useEffect(() => () => select(session, null), [session, picture]);
 }
 
 function SlowMotion({ notice }: { readonly notice: string }) {

@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { lookAt, runInTerminal } from '../../../features/terminal/run.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
-import { Prose } from '../../../kit/Prose.tsx';
+import { inTurns, Prose } from '../../../kit/Prose.tsx';
 import { verdictOf } from '../../../lessons/player/Asking.tsx';
 import { FailureNotice } from '../../../lessons/player/FailureNotice.tsx';
 import { Question } from '../../../lessons/player/Question.tsx';
@@ -17,6 +18,7 @@ import { commandsIn } from '../../../lessons/tasks/example-commands.ts';
 import { TaskList, useHints } from '../../../lessons/tasks/TaskList.tsx';
 import { TEXT } from '../../../lessons/tasks/text.ts';
 import { untilShown } from '../../../lessons/tasks/until-shown.ts';
+import { latestStore } from '../../../lessons/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
 import { unsolvedIn } from '../progress/solved.ts';
 import { Praise } from '../stars/Score.tsx';
@@ -62,9 +64,12 @@ export function TaskCard({
   const { request, question } = stop;
   const example = homework ? stop.example : (task?.example ?? stop.example);
   const hasCommands = example !== undefined && commandsIn(example) !== undefined;
+  const isUnderWay = useStore(latestStore(session), ({ underWay }) => underWay === index);
   // A command's own button opens the terminal, and YAML is shown together with its file.
-  const wanted = tools.wanted === 'terminal' && hasCommands ? undefined : tools.wanted;
-  const isForLater = tools.tab === 'picture' && fileOf(wanted) !== undefined && !hasCommands;
+  const toWork = tools.wanted === 'terminal' && hasCommands ? undefined : tools.wanted;
+  const toWatch = tools.isDocked && tools.tab !== 'picture' ? 'picture' : undefined;
+  const wanted = isUnderWay ? toWatch : toWork;
+  const isForLater = tools.tab === 'picture' && fileOf(toWork) !== undefined && !hasCommands;
   const send = (line: string): void => {
     tools.showResult();
     void runInTerminal(session, line);
@@ -101,15 +106,15 @@ export function TaskCard({
         task && (
           <div className={styles.task} data-file-closed={fileOf(wanted) !== undefined && !hasCommands}>
             <h2 tabIndex={-1}>
-              <Prose text={task.text} />
+              <Heading text={task.text} />
             </h2>
             {tasks.length > 1 && <Ticks tasks={tasks} present={index} />}
           </div>
         )
       )}
-      {task && !hints.isSolution && !isForLater && (
+      {task && (
         <Example
-          text={example}
+          text={hints.isSolution || isForLater ? undefined : example}
           onRun={tools.run}
           onEdit={tools.offer}
           solution={task.solution}
@@ -182,6 +187,13 @@ export function TaskCard({
       </Actions>
     </>
   );
+}
+
+/** Code in a heading is a box, behind which a line could break. So it is kept together with the punctuation that follows. */
+function Heading({ text }: { readonly text: string }) {
+  const pieces = text.split(/(`[^`]*`[,.:;?!)，。：；？！）、]*)/);
+  const prose = (piece: string) => <Prose text={piece} />;
+  return inTurns(pieces, (piece) => <span className="unbroken">{prose(piece)}</span>);
 }
 
 /** Answers what the reader has just done: the task before this one, or the prediction that this one will test. */

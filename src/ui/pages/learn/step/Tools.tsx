@@ -129,7 +129,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         areBelow={isDocked}
         extra={
           <>
-            {!(isCrowded && file) && (
+            {!(isCrowded && file) && !(isDocked && panels.includes('cause')) && (
               <Button
                 small
                 look="plain"

@@ -32,6 +32,8 @@ export function useChangingLines(onChange: () => void): void {
 
 /** Less height than this is left while a phone's keyboard is open. */
 const LOW = 540;
+/** The picture has been laid out for its new size by then. */
+const RESIZE_MS = 1_000;
 
 /**
  * Tells the frame which part of the window can be seen. Android makes the window smaller for its keyboard. iOS keeps the
@@ -51,7 +53,17 @@ export function useVisibleRoom(frame: RefObject<HTMLElement | null>): void {
     };
     const listening = new AbortController();
     for (const name of ['resize', 'scroll']) viewport.addEventListener(name, measure, { signal: listening.signal });
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const noteResize = (): void => {
+      element.setAttribute('data-resized', '');
+      clearTimeout(timer);
+      timer = setTimeout(() => element.removeAttribute('data-resized'), RESIZE_MS);
+    };
+    viewport.addEventListener('resize', noteResize, { signal: listening.signal });
     measure();
-    return () => listening.abort();
+    return () => {
+      listening.abort();
+      clearTimeout(timer);
+    };
   }, [frame]);
 }
