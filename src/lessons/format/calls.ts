@@ -68,6 +68,8 @@ export interface TaskReport {
   readonly damage?: Damage;
   /** The index of the open task, if it only needs time. */
   readonly underWay?: number;
+  /** The same, but also if that time is too short to say anything about it. */
+  readonly needsNoMore?: number;
   /** What the reader has got wrong in the open task. */
   readonly shortfall?: Shortfall;
 }

@@ -14,6 +14,7 @@ interface Forecast {
   readonly about: string;
   /** The task is done before this time. */
   readonly doneBy: number | undefined;
+  readonly takesMs: number;
 }
 
 /** Looking ahead is too slow to repeat several times a second, so it happens once for each command. */
@@ -32,10 +33,9 @@ export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, {
   const about = JSON.stringify([start.now, until, lines, faultsIn(cluster)]);
   if (forecast?.about !== about) {
     const ahead = performerInCopy(cluster, start);
-    const isSlow = ahead.waitFor(until, LOOKS_AHEAD_MS) && ahead.watch.cluster.now - cluster.now >= soonMs;
-    const doneBy = isSlow ? cluster.now + LOOKS_AHEAD_MS : undefined;
-    forecast = { since: start.now, about, doneBy };
+    const doneBy = ahead.waitFor(until, LOOKS_AHEAD_MS) ? cluster.now + LOOKS_AHEAD_MS : undefined;
+    forecast = { since: start.now, about, doneBy, takesMs: ahead.watch.cluster.now - cluster.now };
     forecasts.set(cluster, forecast);
   }
-  return forecast.doneBy !== undefined && cluster.now < forecast.doneBy;
+  return forecast.doneBy !== undefined && cluster.now < forecast.doneBy && forecast.takesMs >= soonMs;
 }

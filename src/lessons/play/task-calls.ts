@@ -141,9 +141,10 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(command?.output ?? '') === undefined;
   const soonMs = READING_MS * (stopData.stop.speed ?? 1);
   const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
+  const needsNoMore = wantsForecast && task && isUnderWay(cluster, start, task) ? open : undefined;
   const isStuck = task && open === shown && underWay === undefined && movesSince(history, begun) > 0;
   const shortfall = isStuck ? shortfallOfTask(new Watch(cluster, start), task.until, stopData, begun) : undefined;
-  return { marks, files, latest: command, damage, underWay, shortfall };
+  return { marks, files, latest: command, damage, underWay, needsNoMore, shortfall };
 }
 
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */

@@ -20,7 +20,7 @@ import { untilShown } from './until-shown.ts';
 export const latestStore = perSession(() =>
   createImmerStore<
     Partial<LatestCommand> &
-      Pick<TaskReport, 'damage' | 'underWay' | 'shortfall'> & {
+      Pick<TaskReport, 'damage' | 'underWay' | 'needsNoMore' | 'shortfall'> & {
         readonly typedAt?: object;
       }
   >({}),
@@ -65,7 +65,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
   const asked = lessonStore(session).getState();
   try {
     const { current: terminal, typedAt } = terminalsStore(session).getState();
-    const { marks, files, latest, damage, underWay, shortfall } = await call(session, 'lessons', 'mark', {
+    const { marks, files, latest, damage, underWay, needsNoMore, shortfall } = await call(session, 'lessons', 'mark', {
       ...taskQuestionOf(asked),
       passMs,
       terminal,
@@ -82,6 +82,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
       typedAt,
       damage,
       shortfall: asked.isHomework ? undefined : shortfall,
+      needsNoMore: marks[open]?.isDone ? open : needsNoMore,
       // What was said about the task stays until its tick is shown.
       ...(!marks[open]?.isDone && { underWay }),
     });

@@ -64,11 +64,10 @@ export function TaskCard({
   const { request, question } = stop;
   const example = homework ? stop.example : (task?.example ?? stop.example);
   const hasCommands = example !== undefined && commandsIn(example) !== undefined;
-  const isUnderWay = useStore(latestStore(session), ({ underWay }) => underWay === index);
+  const isUnderWay = useStore(latestStore(session), ({ needsNoMore }) => needsNoMore === index);
   // A command's own button opens the terminal, and YAML is shown together with its file.
   const toWork = tools.wanted === 'terminal' && hasCommands ? undefined : tools.wanted;
-  const toWatch = tools.isDocked && tools.tab !== 'picture' ? 'picture' : undefined;
-  const wanted = isUnderWay ? toWatch : toWork;
+  const wanted = isUnderWay && toWork !== 'picture' ? undefined : toWork;
   const isForLater = tools.tab === 'picture' && fileOf(toWork) !== undefined && !hasCommands;
   const send = (line: string): void => {
     tools.showResult();
