@@ -65,6 +65,8 @@ it('continues a table below itself on a narrow screen, and repeats the names', (
     'shop  <none>',
     '',
   ]);
+  const other = 'NAME         TYPE\nkubernetes   ClusterIP\n';
+  expect(squeezed(other + table, 32)).toBe(other + squeezed(table, 32));
   const nameless = table.replace('NAME', 'TYPE');
   expect(squeezed(nameless, 32)).toBe(nameless);
   const wide = table.replace('<none>', 'n'.repeat(60));

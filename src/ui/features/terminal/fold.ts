@@ -46,12 +46,20 @@ export function tableWidth(text: string): number {
 /** kubectl leaves so many spaces between two columns. */
 const GAP = 3;
 
+/** Two commands in one line print their tables without a gap. */
+const BEFORE_HEADINGS = /^(?=NAME(?:SPACE)? {3})/m;
+
 /** A screen with no more columns than this is a phone's, where most of a wide table would be out of sight. */
 const NARROW = 58;
 
 /** Moves the columns of each table closer together, if that makes it fit. Otherwise a narrow screen splits it. */
 export const squeezed = (text: string, columns: number): string =>
-  text.replace(/(^(?!.*\$ ).*\S {3,}\S.*\n)+/gm, (table) => squeezedTable(table, columns));
+  text.replace(/(^(?!.*\$ ).*\S {3,}\S.*\n)+/gm, (tables) =>
+    tables
+      .split(BEFORE_HEADINGS)
+      .map((table) => squeezedTable(table, columns))
+      .join(''),
+  );
 
 function squeezedTable(table: string, columns: number): string {
   const excess = tableWidth(table) - 1 - columns;
