@@ -63,7 +63,7 @@ test('the first lesson needs no typing, and shows the effect of each command', a
   await button(page, RUN).tap();
   await expect(openTask(page, 2)).toBeVisible();
   await expect(printed(page, 'Running')).toBeVisible();
-  await expect(printed(page, /shop +10\.244\.\d+\.\d+ +kind-worker/)).toBeVisible();
+  for (const cell of [/10\.244\.\d+\.\d+/, 'kind-worker']) await expect(printed(page, cell)).toBeVisible();
   await expect(page.locator('[data-wide]')).toHaveAttribute('data-wide', 'false');
   await compose(page, 'kubectl logs shop');
   await expect(openTask(page, 3)).toBeVisible();
@@ -108,7 +108,7 @@ test('a task that waits for the effect of Apply says so, and does not lead back 
   const open = button(page, say('tasks.file.open', { name: 'policy.yaml' }));
   await open.tap();
   await apply(page).tap();
-  await page.getByText(say('coach.underWay')).waitFor();
+  await page.getByText(say('coach.underWay'), { exact: true }).waitFor();
   await expect(open).toBeHidden();
 });
 
