@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { outputPhrasesOf } from '../scripts/texts/catalogues.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
 import { prompt } from './keys.ts';
@@ -118,30 +119,19 @@ for (const language of Object.keys(LANGUAGES))
   });
 
 test('the clues and help are translated, and the puzzle is marked as in English', async ({ page }) => {
-  const apps = {
-    'It was not me. I would ask the `baker`.': 'Frag `baker`.',
-  };
-  const notes = { 'A shell on a laptop beside the cluster. Try:': 'Probiere:' };
-  await page.route('**/languages/de.js', async (route) => {
-    const script = await (await route.fetch()).text();
-    // Of two fields with one name, the later one counts.
-    const own = `"apps":${JSON.stringify(apps)},"notes":${JSON.stringify(notes)},"subjects":`;
-    await route.fulfill({
-      contentType: 'text/javascript; charset=utf-8',
-      body: script.replace('"subjects":{', `${own}{`),
-    });
-  });
-  await page.goto(`learn/first-pod.html?lang=de#${builtIn('first-pod').stops.length}`);
-  const line = page.getByRole('textbox', { name: say('terminal.input', {}, 'de') });
+  const { apps, notes } = outputPhrasesOf('zh');
+  const clue = apps['It was not me. I would ask the `baker`.'] as string;
+  await page.goto(`learn/first-pod.html?lang=zh#${builtIn('first-pod').stops.length}`);
+  const line = page.getByRole('textbox', { name: say('terminal.input', {}, 'zh') });
   const screen = page.locator('.xterm-rows');
   const run = async (command: string, output: string): Promise<void> => {
     await line.fill(command);
     await line.press('Enter');
     await expect(screen).toContainText(output);
   };
-  await run('kubectl logs cook | grep baker', '# → Frag `baker`.');
+  await run('kubectl logs cook | grep baker', `# → ${clue.replaceAll('`', '')}`);
   await expect(screen).toContainText('I would ask the baker.');
-  await run('help | head -1', 'Probiere:');
+  await run('help | head -1', notes['A shell on a laptop beside the cluster. Try:'] as string);
   await run('kubectl exec cook -- ls /pocket', 'stolen-coins');
-  await expect(page.getByRole('status').last()).toContainText(say('tasks.count', { done: 1, all: 2 }, 'de'));
+  await expect(page.getByRole('status').last()).toContainText(say('tasks.count', { done: 1, all: 2 }, 'zh'));
 });
