@@ -193,7 +193,8 @@ test.describe('what d65f34aa has saved', () => {
 
     const second = page.locator('kube-orrery').last();
     await second.scrollIntoViewIfNeeded();
-    await expectToStopScheduler(second);
+    // A recorded film keeps the words of its release.
+    await expectToStopScheduler(second, /^The new pod stays Pending, because nobody picks a node for it\./);
     await expect(second.getByText(say('map.verdicts.noScheduler')).first()).toBeVisible(SLOW);
   });
 
@@ -202,16 +203,16 @@ test.describe('what d65f34aa has saved', () => {
     const html = `<!doctype html><title>Docs</title><script src="orrery/kube-orrery.js"></script>${figure}`;
     host = await someHost('/orrery/', { pages: { '/docs.html': html } });
     await page.goto(new URL('/docs.html', host.url).href);
-    await expectToStopScheduler(page.locator('kube-orrery'));
+    await expectToStopScheduler(page.locator('kube-orrery'), say('architecture.without.scheduler'));
     await expect(page.getByRole('button', { name: /^kube-scheduler, stopped/ })).toBeVisible(SLOW);
   });
 
-  async function expectToStopScheduler(figure: Locator): Promise<void> {
+  async function expectToStopScheduler(figure: Locator, outcome: string | RegExp): Promise<void> {
     await figure.getByRole('button', { name: /^(kube-)?scheduler/i }).click(SLOW);
     const link = figure.getByRole('link', { name: say('figure-player.parts.readOn') });
     await expect(link).toHaveAttribute('href', '#the-scheduler');
     await figure.getByRole('button', { name: say('figure-player.parts.stop') }).click();
-    await expect(figure.locator('figcaption')).toHaveText(say('architecture.without.scheduler'), SLOW);
+    await expect(figure.locator('figcaption')).toHaveText(outcome, SLOW);
   }
 });
 
