@@ -93,7 +93,8 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await answer(page, step(5), '2');
   await append(page, 7, 'po', 2);
   await expect(main).toContainText(say('lesson.right'));
-  await expect(picture(page)).toContainText(pattern`${say('ideas/traffic.timedOut')}|${say('ideas/traffic.refused')}`);
+  // The sign may take two lines.
+  await expect(picture(page)).toContainText(new RegExp(say('ideas/traffic.refused').replaceAll(' ', ' ?')));
   await goOn(page);
 
   await expect(page.getByRole('region', { name: say('tasks.example') })).toContainText('app: blog');

@@ -22,7 +22,7 @@ export const STATES: States = {
       .example()
       .set('label/track', 'off')
       .wait(3_000)
-      .until(/not asked for.*matches 3 of 4/),
+      .until(/not in the selector.*matches 3 of 4/),
   'and dragged back': (reader) =>
     reader
       .example()
