@@ -236,7 +236,7 @@ stops:
     mark: '# How many'
     prepare:
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
-    assumes: { intro: [shop, baker, '1.27', 2], say: [3] }
+    assumes: { intro: [shop, baker, '1.27', 2], say: [baker] }
     intro: The baker wants a website too, and she has heard that you know how. Your `shop.yaml` is in the other tab, so borrow what you need.
     tasks:
       - text: 'Finish `baker.yaml`, so that it runs two pods of the image `nginx:1.27`, with the label `app: baker`.'
@@ -282,7 +282,7 @@ stops:
                         - name: web
                           image: nginx:1.27
           - kubectl apply -f baker.yaml
-    say: That is your first Deployment. Nearly every one that you will meet has these three parts.
+    say: The baker has a Deployment now. Nearly every one that you will meet has `replicas`, a `selector` and a `template`.
 
   - name: The app that will not leave
     prepare:

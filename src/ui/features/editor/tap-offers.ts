@@ -89,7 +89,17 @@ function valuesFor(before: string, after: string, key: string, value: string, so
   }
   // A word that is a key in the file was named as a field.
   const words = code.filter((one) => /^\w[^\s=]*[^\s:]$/.test(one) && one !== 'kubectl' && !text.includes(`${one}:`));
-  return [...pairs, ...words, ...inUse];
+  return [...pairs, ...words.flatMap((word) => asValueOf(key, value, word)), ...inUse];
+}
+
+/** What a word of the task would make of a field's value, if its form suits that field. */
+function asValueOf(key: string, value: string, word: string): string[] {
+  if (/\.(ya?ml|json|js)$/.test(word)) return [];
+  const isTag = /^v?\d[\w.-]*$/.test(word);
+  if (key === 'image' && isTag) return value === '' ? [] : [`${value.replace(/:[\w.-]*$/, '')}:${word}`];
+  if (key === 'image') return /[:/]/.test(word) ? [word] : [];
+  const isVariable = /^[A-Z][A-Z_\d]+$/.test(word);
+  return isVariable && key !== 'name' && key !== 'key' ? [] : [word];
 }
 
 function fieldsFor(text: string, at: number, line: string, { definitions, objects, code }: OfferSources): TapOffer[] {
@@ -102,10 +112,12 @@ function fieldsFor(text: string, at: number, line: string, { definitions, object
         .sort()
     : [];
   const fields = definitions ? fieldOffersAt(definitions, text, at) : [];
+  const inUse = new Set(fieldsIn(objects).flatMap(({ parent, key }) => [parent, key]));
   const weightOf = ({ label, isRequired, description }: (typeof fields)[number]): number =>
-    4 * Number(code.some((one) => one.split(/\W+/).includes(label))) +
-    2 * Number(isRequired === true) +
-    Number(description !== undefined);
+    8 * Number(code.some((one) => one.split(/\W+/).includes(label))) +
+    4 * Number(isRequired === true) +
+    2 * Number(description !== undefined) +
+    Number(inUse.has(label));
   return [
     ...fields.toSorted((one, other) => weightOf(other) - weightOf(one)),
     ...(fields.length > 0 ? [] : labels.map((label) => ({ label, text: label }))),
