@@ -93,7 +93,8 @@ test('a challenge describes what is clicked, says what its goal lacks, and edits
   await service(page, 'wiki').click();
   await expect(page.getByRole('log')).toContainText(/Selector: +app=wiki/);
   await page.getByRole('textbox').pressSequentially('kubectl delete pod memo\n');
-  const unmet = page.getByRole('alert').filter({ hasText: shown(stopAt(builtIn('now-and-then'), 1).goal?.unmet) });
+  const objection = shown(say('attempt.shortfalls.missing', { kind: 'Pod', name: 'memo' }));
+  const unmet = page.getByRole('alert').filter({ hasText: objection });
   await waitUntil(page, () => unmet.isVisible());
   await page.getByRole('tab', { name: say('learn.panels.yaml') }).click();
   const editor = page.getByRole('textbox', { name: say('tasks.file.editor', { name: 'wiki.service.yaml' }) });
