@@ -126,6 +126,8 @@ test('a file is corrected by tapping, and the picture shows what Apply did', { t
   await expect(line(page, 'targetPort')).toHaveText(/^ {6}targetPort: 8080$/);
   await apply(page).tap();
   await expectPicture(page);
+  // The nodes' rules follow a moment later.
+  await expect(picture(page)).toContainText('Welcome');
   await button(page, say('tasks.sendRequest')).tap();
   await expectUncovered(button(page, ONWARD), 44);
 });

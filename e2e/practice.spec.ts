@@ -45,6 +45,8 @@ test('an attempt keeps its seed across a reload, shows its cause when it is solv
   expect(await findings(page)).toEqual([]);
   await button(page, say('learn.again')).press('Enter');
   await expect.poll(() => keptSeed(page)).not.toBe(seed);
+  // The picture of the cause has given way to the map.
+  await expect(page.locator('[data-id="node/kind-worker"]')).toBeAttached();
   await expect(commandLine(page)).toBeVisible();
 });
 

@@ -28,9 +28,10 @@ export function followLesson(session: Session, goToStep: (place: number) => void
     const isSamePlace = stop === stopOf(before) && phase === before.phase;
     if (isSamePlace && saysOnStage === before.saysOnStage && isHeld === before.isHeld) return;
     if (isHeld) return directDetour(session);
-    // Within a stop the reader may look elsewhere.
+    // Within one attempt at a stop, the reader may look elsewhere.
     const view = viewOf(now);
-    if (view !== undefined && (index !== before.index || view !== viewOf(before))) showOwnView(session);
+    const isAnother = index !== before.index || now.variables !== before.variables || view !== viewOf(before);
+    if (view !== undefined && isAnother) showOwnView(session);
     // The text of open tasks stands beside them, and is too long for the stage.
     const lead = saysOnStage
       ? (stop?.tasks && phase === 'before' ? stop.name : sentenceOf(now))?.replaceAll('`', '')
