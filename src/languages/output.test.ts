@@ -31,7 +31,7 @@ describe('in the terminal', () => {
   };
 
   it.each([
-    ['kubectl logs cook', '# → «It was not me. I would ask the `baker`.»'],
+    ['kubectl logs cook', '# → «It was not me. I would ask the baker.»'],
     ['kubectl logs waiter | grep coins', '# → «I heard coins jingle. Run ls /pocket inside each of us!»'],
     ['kubectl exec cook -- ls /pocket', 'stolen-coins\n# → «stolen-coins»'],
     ['kubectl exec cook -- ls -l /pocket', '# → «stolen-coins»'],
