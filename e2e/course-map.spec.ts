@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './findings.ts';
 import { button, press, run } from './keys.ts';
-import { ONWARD, untilTaskIsDone, waitUntil } from './steps.ts';
+import { ONWARD, untilTaskIsDone, waitUntil } from './stops.ts';
 import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });

@@ -4,7 +4,7 @@ import { toPayload } from '../src/runs/file/payload.ts';
 import { findings } from './findings.ts';
 import { button, openTab, press, prompt, run, tabTo } from './keys.ts';
 import { answerText, builtIn, firstSentence, hintText, shown, stopAt } from './lesson-text.ts';
-import { openTask, picture, WAIT, waitUntil } from './steps.ts';
+import { openTask, picture, WAIT, waitUntil } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
 const SERVICES = builtIn('services');

@@ -8,7 +8,7 @@ import { fromPayload, toPayload } from '../src/runs/file/payload.ts';
 import { findings } from './findings.ts';
 import { answerText, rightAnswer, stopAt, taskText } from './lesson-text.ts';
 import { commandLine } from './locators.ts';
-import { waitUntil } from './steps.ts';
+import { waitUntil } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
 const LESSON = COMPLETE_EXAMPLE.replace(/seconds: 10\n {6}hints/, 'seconds: 2\n      hints');

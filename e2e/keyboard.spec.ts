@@ -10,7 +10,7 @@ import type { Stop } from '../src/lessons/format/lesson.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
 import { type Files, filled, type Step } from '../src/model/steps/steps.ts';
 import { button, press, run, tabTo } from './keys.ts';
-import { haveItDone, ONWARD, predict, untilTaskIsDone, WAIT, waitUntil } from './steps.ts';
+import { haveItDone, ONWARD, predict, untilTaskIsDone, WAIT, waitUntil } from './stops.ts';
 import { advance } from './time.ts';
 import { like, pattern, say } from './words.ts';
 

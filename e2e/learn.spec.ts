@@ -7,7 +7,7 @@ import { webService } from './free-play.ts';
 import { press, run } from './keys.ts';
 import { answerText, builtIn, hintText, rightAnswer, shown, stopAt, taskText } from './lesson-text.ts';
 import { button, service } from './locators.ts';
-import { ONWARD, waitUntil } from './steps.ts';
+import { ONWARD, waitUntil } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
 test('a chapter is finished by keys and the live region alone, and asked about a day later', { tag: '@quick' }, async ({

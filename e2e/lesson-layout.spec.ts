@@ -4,7 +4,7 @@ import { untilDrawn } from './drawn.ts';
 import { typeLine } from './free-play.ts';
 import { builtIn, firstSentence, stopAt } from './lesson-text.ts';
 import { button, terminalOutput } from './locators.ts';
-import { openTask, picture } from './steps.ts';
+import { openTask, picture } from './stops.ts';
 import { textBelow } from './text-size.ts';
 import { like, pattern, say } from './words.ts';
 

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { openTab } from './keys.ts';
 import { builtIn, hintText, stopAt, taskText } from './lesson-text.ts';
-import { openTask, picture } from './steps.ts';
+import { openTask, picture } from './stops.ts';
 import { say } from './words.ts';
 
 const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();

@@ -7,7 +7,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { button, prompt } from './keys.ts';
 import { builtIn } from './lesson-text.ts';
-import { ONWARD, openTask, picture, untilTaskIsDone } from './steps.ts';
+import { ONWARD, openTask, picture, untilTaskIsDone } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
 const SCREEN = { width: 390, height: 844 };

@@ -12,7 +12,7 @@ import { variablesOf } from '../src/lessons/format/variation.ts';
 import { filled } from '../src/model/steps/steps.ts';
 import { untilDrawn } from './drawn.ts';
 import { button, tabTo } from './keys.ts';
-import { haveItDone, ONWARD, picture, predict, untilTaskIsDone, WAIT } from './steps.ts';
+import { haveItDone, ONWARD, picture, predict, untilTaskIsDone, WAIT } from './stops.ts';
 import { skipAhead } from './time.ts';
 
 const WANTED = new RegExp(process.env.LESSONS ?? 'basics/(resources|secrets|deployments)|chapters/etcd');

@@ -4,7 +4,7 @@ import { kept, typeLine } from './free-play.ts';
 import { hold } from './hold.ts';
 import { builtIn } from './lesson-text.ts';
 import { button, commandLine } from './locators.ts';
-import { waitUntil } from './steps.ts';
+import { waitUntil } from './stops.ts';
 import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });

@@ -12,7 +12,7 @@ import { type Drawing, stillDrawingOf } from '../../src/scene/figure/drawing.ts'
 import type { Focus } from '../../src/scene/kit/focus.ts';
 import { loadView } from '../../src/scene/views.ts';
 import { optionsOfLesson } from '../../src/ui/kit/expected-start.ts';
-import { hasStill, STILL_ROOMS } from '../../src/ui/pages/learn/step/stills.ts';
+import { hasStill, STILL_ROOMS } from '../../src/ui/pages/learn/stop/stills.ts';
 
 interface Opening {
   readonly id: string;

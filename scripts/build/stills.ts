@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { SCENARIO_NAMES } from '../../src/ui/pages/embed/scenario-names.ts';
-import { stillScriptsOf } from '../../src/ui/pages/learn/step/stills.ts';
+import { stillScriptsOf } from '../../src/ui/pages/learn/stop/stills.ts';
 import type { TranslationScope } from '../../src/words/catalogue.ts';
 import { LANGUAGES } from '../../src/words/languages.ts';
 import { translationOf } from '../texts/catalogues.ts';
@@ -19,7 +19,7 @@ export function stills(): Plugin {
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     async generateBundle() {
-      const load = await bundle<typeof import('./first-steps.ts')>(join(import.meta.dirname, 'first-steps.ts'));
+      const load = await bundle<typeof import('./first-stops.ts')>(join(import.meta.dirname, 'first-stops.ts'));
       const lessons = SCENARIO_NAMES.map((name) => {
         return [name, lessonAt(join(import.meta.dirname, `../../src/lessons/course/scenarios/${name}.yaml`))] as const;
       });

@@ -49,7 +49,7 @@ export const CI: readonly string[] = [
   'src/runs/steps/ran.test.ts',
   'src/headless/lesson-sweep/',
   'src/lessons/prove/outage-proof.test.ts',
-  'src/ui/pages/learn/step/objections.test.ts',
+  'src/ui/pages/learn/stop/objections.test.ts',
   'src/engine/observe/answer/',
   'src/engine/observe/diagnosis/',
   // Saved runs, replayed in full.

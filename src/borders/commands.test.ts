@@ -16,7 +16,7 @@ const SHOWING = [
 /** These write a lesson's variables, or join parts that are quoted already. */
 const EXCEPTIONS = [
   'ui/lessons/editor/forms.ts',
-  'ui/lessons/player/recorded-slide.ts',
+  'ui/lessons/player/recorded-stop.ts',
   'own-app/import/chart.ts',
   'own-app/import/steps.ts',
 ];

@@ -5,7 +5,7 @@ import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
 import { clusterOf } from '../testing/scenes/clusters.ts';
 import { flawsOf } from '../testing/scenes/flaws.ts';
 import { stagingAt } from '../ui/lessons/guide/in-frame.ts';
-import { onSlide } from '../ui/lessons/guide/on-slide.ts';
+import { onSlide } from '../ui/lessons/guide/on-wall.ts';
 import type { Focus } from './kit/focus.ts';
 import type { Size } from './kit/geometry.ts';
 import type { Scene } from './kit/scene.ts';

@@ -10,7 +10,7 @@ import { bySuite } from '../../../engine/testing/effort.ts';
 import { pictureFlaws, wordCount } from '../../../testing/pictures/flaws.ts';
 import { picturesByLanguage, TESTED_IDEAS } from '../../../testing/pictures/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from '../../../testing/pictures/reader.ts';
-import { onSlide } from '../../../ui/lessons/guide/on-slide.ts';
+import { onSlide } from '../../../ui/lessons/guide/on-wall.ts';
 import { withCaption } from '../../kit/caption.ts';
 import type { Size } from '../../kit/geometry.ts';
 import { illustration } from '../../kit/staging.ts';

@@ -4,7 +4,7 @@ import { chainOn } from '../../../testing/map/claims.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, PHONE, Reader } from '../../../testing/pictures/reader.ts';
 import { textOf } from '../../../testing/scenes/flaws.ts';
-import { onSlide } from '../../../ui/lessons/guide/on-slide.ts';
+import { onSlide } from '../../../ui/lessons/guide/on-wall.ts';
 import { linksOf } from '../../kit/chain.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Scene } from '../../kit/scene.ts';

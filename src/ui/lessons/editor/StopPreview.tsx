@@ -3,7 +3,7 @@ import type { Stop } from '../../../lessons/format/lesson.ts';
 import { hasPicture } from '../../../lessons/format/stop-kinds.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { BulletList, Prose } from '../../kit/Prose.tsx';
-import { SceneImage } from '../handout/StepSheet.tsx';
+import { SceneImage } from '../handout/StopSheet.tsx';
 import type { HandoutPage } from '../handout/sheets.ts';
 import styles from './lesson-editor.module.css';
 

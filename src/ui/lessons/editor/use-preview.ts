@@ -6,7 +6,7 @@ import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
 import { hashOf } from '../../../lessons/format/variation.ts';
 import { StopError } from '../../../lessons/walk/lesson-steps.ts';
-import { onSlide } from '../guide/on-slide.ts';
+import { onSlide } from '../guide/on-wall.ts';
 import { drawSheets, type HandoutPage } from '../handout/sheets.ts';
 import { type Objection, objectionsOf, useReview } from '../player/use-review.ts';
 

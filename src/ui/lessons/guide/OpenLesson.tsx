@@ -19,7 +19,7 @@ import { TEXT } from '../player/text.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import { copyLessonLink, editLesson, leaveLesson, saveLesson } from './full-page.ts';
 import styles from './Guide.module.css';
-import { Step } from './Step.tsx';
+import { Step } from './StopItem.tsx';
 import { isUnsolved } from './unsolved.ts';
 
 const TasksInGuide = lazy(() => import('../tasks/TasksInGuide.tsx'));

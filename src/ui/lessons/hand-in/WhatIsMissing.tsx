@@ -9,7 +9,7 @@ import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from '../homework/text.ts';
 import { lessonStore, stopOf } from '../player/store.ts';
-import { taskQuestionOf } from '../player/task-steps.ts';
+import { taskQuestionOf } from '../player/task-stops.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import styles from './hand-in.module.css';
 

@@ -9,7 +9,7 @@ import { toPayload } from '../../../runs/file/payload.ts';
 import { openEngine } from '../../../worker/open.ts';
 import { createSession } from '../../session/create-session.ts';
 import { lessonStore } from '../player/store.ts';
-import { marksOf } from '../player/task-steps.ts';
+import { marksOf } from '../player/task-stops.ts';
 import { openHomework, standingOf, startAnew, workStore } from './work.ts';
 
 vi.mock('../../../client/engine-connection.ts', () => ({

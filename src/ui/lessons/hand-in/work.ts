@@ -18,7 +18,7 @@ import { showWork } from '../homework/show-work.ts';
 import { TEXT } from '../homework/text.ts';
 import { openLesson, restartStop } from '../player/runner.ts';
 import { type LessonState, lessonStore, stopOf } from '../player/store.ts';
-import { keepMarks, marksOf } from '../player/task-steps.ts';
+import { keepMarks, marksOf } from '../player/task-stops.ts';
 import { saveFiles } from '../tasks/files.ts';
 import { browserKeeper, type Keeper, type Standing, takeOver, workIn } from './keeper.ts';
 import { findApi, LmsKeeper } from './scorm.ts';

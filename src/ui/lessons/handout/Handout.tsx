@@ -8,7 +8,7 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { askedVersion } from '../player/asked-version.ts';
 import { lessonOfAddress } from '../player/source.ts';
 import styles from './handout.module.css';
-import { Answer, hasAnswer, StepSheet } from './StepSheet.tsx';
+import { Answer, hasAnswer, StepSheet } from './StopSheet.tsx';
 import { drawSheets, type HandoutPage } from './sheets.ts';
 import { TEXT } from './text.ts';
 

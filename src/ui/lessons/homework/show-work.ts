@@ -5,7 +5,7 @@ import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { openBackgroundEngine } from '../player/background.ts';
 import { type Opening, openLesson } from '../player/runner.ts';
-import { areAllDone } from '../player/task-steps.ts';
+import { areAllDone } from '../player/task-stops.ts';
 
 /**
  * Replays a student's work against a lesson, and shows its end. A student's reload and a teacher's look at the work are

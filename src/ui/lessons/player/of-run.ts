@@ -3,7 +3,7 @@ import type { Draft, DraftedStop } from '../../../lessons/format/calls.ts';
 import { type Lesson, MARKING_RULES, type Stop, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
 import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import type { Step } from '../../../model/steps/steps.ts';
-import { slideOf } from './recorded-slide.ts';
+import { slideOf } from './recorded-stop.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 

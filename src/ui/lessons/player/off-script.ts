@@ -15,7 +15,7 @@ import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { contradictionsOf } from './contradictions.ts';
 import { type LessonState, lessonStore } from './store.ts';
-import { noteInVisit } from './task-steps.ts';
+import { noteInVisit } from './task-stops.ts';
 import { useLesson } from './use-lesson.ts';
 
 export interface OffScript {

@@ -23,7 +23,7 @@ import { readingMs, tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
 import { isAtEnd, type LessonPlace, type LessonState, lessonStore, NO_LESSON, sentenceOf, stopOf } from './store.ts';
-import { areAllDone, keepMarks, marksOf, noteInVisit, taskQuestionOf } from './task-steps.ts';
+import { areAllDone, keepMarks, marksOf, noteInVisit, taskQuestionOf } from './task-stops.ts';
 import { Telling, type TellingPlace } from './telling.ts';
 import { TEXT } from './text.ts';
 

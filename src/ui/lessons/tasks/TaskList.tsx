@@ -7,7 +7,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { Prose } from '../../kit/Prose.tsx';
 import { FailureNotice } from '../player/FailureNotice.tsx';
 import { Said } from '../player/Said.tsx';
-import { marksOf, openTaskOf } from '../player/task-steps.ts';
+import { marksOf, openTaskOf } from '../player/task-stops.ts';
 import { TEXT as LESSON } from '../player/text.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import { Example } from './Example.tsx';

@@ -11,7 +11,7 @@ import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { report } from '../player/runner.ts';
 import { lessonStore, stopOf } from '../player/store.ts';
-import { areAllDone, keepMarks, marksOf, openTaskOf, taskQuestionOf } from '../player/task-steps.ts';
+import { areAllDone, keepMarks, marksOf, openTaskOf, taskQuestionOf } from '../player/task-stops.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import { forgetFiles, takeFiles } from './files.ts';
 import { untilShown } from './until-shown.ts';

@@ -44,7 +44,7 @@ const Guide = lazy(() => import('../../lessons/guide/OpenLesson.tsx'));
 const Presenter = lazy(() => import('./presenter/Presenter.tsx'));
 const DrawingBar = lazy(() => import('../../features/faults/DrawingBar.tsx'));
 const ContextMenu = lazy(() => import('./ContextMenu.tsx'));
-const Furniture = lazy(() => import('../learn/step/Furniture.tsx'));
+const Furniture = lazy(() => import('../learn/stop/Furniture.tsx'));
 const LinkPicture = lazy(() => import('./parts/LinkPicture.tsx'));
 const Compare = lazy(() => import('../../features/compare/Compare.tsx'));
 

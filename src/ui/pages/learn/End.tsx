@@ -14,8 +14,8 @@ import { missedOf } from './progress/solved.ts';
 import { Cheer } from './stars/Cheer.tsx';
 import { OwnShop } from './stars/OwnShop.tsx';
 import { FinalScore } from './stars/Score.tsx';
-import { FreePlay } from './step/FreePlay.tsx';
-import { useFocus } from './step/use-focus.ts';
+import { FreePlay } from './stop/FreePlay.tsx';
+import { useFocus } from './stop/use-focus.ts';
 import { TEXT } from './text.ts';
 
 /** What a lesson has shown, and where to go next. */

@@ -16,14 +16,14 @@ import { TaskTable, TaskText } from './ExamTasks.tsx';
 import styles from './exam.module.css';
 import { changeAttempt, useAttempt } from './exam-attempt.ts';
 import { TEXT } from './exam-text.ts';
-import card from './step/card.module.css';
-import { Frame } from './step/Frame.tsx';
-import layout from './step/frame.module.css';
-import { StepPicture } from './step/StepPicture.tsx';
-import { Terminal } from './step/Tools.tsx';
-import { TEXT as STEP } from './step/text.ts';
-import tools from './step/tools.module.css';
-import { STACKED } from './step/use-tools.ts';
+import card from './stop/card.module.css';
+import { Frame } from './stop/Frame.tsx';
+import layout from './stop/frame.module.css';
+import { StepPicture } from './stop/StopPicture.tsx';
+import { Terminal } from './stop/Tools.tsx';
+import { TEXT as STEP } from './stop/text.ts';
+import tools from './stop/tools.module.css';
+import { STACKED } from './stop/use-tools.ts';
 
 const RESULT_TABS = ['picture', 'terminal'] as const;
 

@@ -8,7 +8,7 @@ import { outcomeOf, scoreText } from './ExamTasks.tsx';
 import styles from './exam.module.css';
 import { changeAttempt, deadlineOf, endAttempt } from './exam-attempt.ts';
 import { TEXT } from './exam-text.ts';
-import { BackToLearn } from './step/Frame.tsx';
+import { BackToLearn } from './stop/Frame.tsx';
 
 /** A screen reader is told when so many minutes are left. */
 const WARNINGS = [1, 5, 15];

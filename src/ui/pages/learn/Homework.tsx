@@ -17,8 +17,8 @@ import { createSession } from '../../session/create-session.ts';
 import { closeLesson } from '../../session/guide.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { HomeworkButtons, HomeworkHeader } from './HomeworkBars.tsx';
-import { Spoken } from './step/Spoken.tsx';
-import { Step } from './step/Step.tsx';
+import { Step } from './stop/CurrentStop.tsx';
+import { Spoken } from './stop/Spoken.tsx';
 import { TEXT } from './text.ts';
 
 const pageSession = createSession(createWorkerSource());

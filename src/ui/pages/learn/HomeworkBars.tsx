@@ -35,9 +35,9 @@ import { saveFiles } from '../../lessons/tasks/files.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import styles from './step/frame.module.css';
-import { Progress } from './step/Progress.tsx';
-import { isYourTurn, waitsForReader } from './step/YourTurn.tsx';
+import styles from './stop/frame.module.css';
+import { Progress } from './stop/Progress.tsx';
+import { isYourTurn, waitsForReader } from './stop/YourTurn.tsx';
 
 export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   const session = useSession();

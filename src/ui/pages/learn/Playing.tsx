@@ -28,12 +28,12 @@ import { Groundwork } from './Groundwork.tsx';
 import { noteProgress, unsolvedIn } from './progress/solved.ts';
 import { resume, versionToStart } from './resume.ts';
 import { Score } from './stars/Score.tsx';
-import { BackToLearn, Title } from './step/Frame.tsx';
-import { Progress } from './step/Progress.tsx';
-import { Spoken } from './step/Spoken.tsx';
-import { Step } from './step/Step.tsx';
-import { Still } from './step/Still.tsx';
-import { hasStill } from './step/stills.ts';
+import { Step } from './stop/CurrentStop.tsx';
+import { BackToLearn, Title } from './stop/Frame.tsx';
+import { Progress } from './stop/Progress.tsx';
+import { Spoken } from './stop/Spoken.tsx';
+import { Still } from './stop/Still.tsx';
+import { hasStill } from './stop/stills.ts';
 import { TEXT } from './text.ts';
 import { Unfinished } from './Unfinished.tsx';
 

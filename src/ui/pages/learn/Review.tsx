@@ -5,7 +5,7 @@ import { Asking, Verdict } from '../../lessons/player/Asking.tsx';
 import { Article } from './Article.tsx';
 import { addressOf } from './catalogue.ts';
 import { note, progress, schedule } from './progress/progress.ts';
-import { useFocus } from './step/use-focus.ts';
+import { useFocus } from './stop/use-focus.ts';
 import { TEXT } from './text.ts';
 
 const ASKED = 2;

@@ -6,7 +6,7 @@ import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import type { PageData } from './catalogue.ts';
 import { NextLesson } from './End.tsx';
-import { useFocus } from './step/use-focus.ts';
+import { useFocus } from './stop/use-focus.ts';
 import { TEXT } from './text.ts';
 
 interface UnfinishedProps {

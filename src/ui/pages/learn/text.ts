@@ -1,1 +1,1 @@
-export { TEXT } from './step/text.ts';
+export { TEXT } from './stop/text.ts';

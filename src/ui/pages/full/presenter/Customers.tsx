@@ -12,7 +12,7 @@ import { Shapes } from '../../../kit/Shapes.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useDrawnView, useNow } from '../../../session/selectors.ts';
 import { useAnswers } from '../../../stage/Diagram.tsx';
-import styles from './slide.module.css';
+import styles from './stop.module.css';
 
 const HAS_OWN_USERS = /^(architecture$|idea\/(quorum$|entrances))/;
 

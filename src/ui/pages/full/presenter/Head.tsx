@@ -12,7 +12,7 @@ import { Goal } from '../../../lessons/player/Goal.tsx';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import type { LessonState } from '../../../lessons/player/store.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useStepSaid } from '../../../lessons/player/use-step-said.ts';
 import { letterOf } from '../../../lessons/teach/Poll.tsx';
@@ -25,8 +25,8 @@ import { changeIn, isBrief, withoutEcho } from './output.ts';
 import { Rows } from './Pages.tsx';
 import { awaitedOf, Sentence } from './Sentence.tsx';
 import { isTimed, Stopwatch } from './Stopwatch.tsx';
-import styles from './slide.module.css';
-import type { Slide } from './slide.ts';
+import type { Slide } from './shown-stop.ts';
+import styles from './stop.module.css';
 
 /** In an author's sentence, a name such as "shop" may be an everyday word. */
 const NO_OBJECTS: readonly string[] = [];

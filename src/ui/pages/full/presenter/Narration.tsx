@@ -18,7 +18,7 @@ import { CustomersBeside } from './Customers.tsx';
 import { Fitted } from './Fitted.tsx';
 import { passedStore } from './moves.ts';
 import { awaitedOf, type SaidOfStep, Sentence } from './Sentence.tsx';
-import styles from './slide.module.css';
+import styles from './stop.module.css';
 import { isTerminalDone, useStrip } from './strip.ts';
 
 /** During an outage components restart again and again, which would sound like a recovery. */

@@ -15,8 +15,8 @@ import { wallStore } from '../../../lessons/teach/wall.ts';
 import { useSession } from '../../../session/context.ts';
 import { Fitted } from './Fitted.tsx';
 import type { Row } from './output.ts';
-import styles from './slide.module.css';
-import type { Slide } from './slide.ts';
+import type { Slide } from './shown-stop.ts';
+import styles from './stop.module.css';
 import { TEXT } from './text.ts';
 
 export function Rows({ rows }: { readonly rows: readonly Row[] }) {

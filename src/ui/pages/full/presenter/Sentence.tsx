@@ -5,7 +5,7 @@ import { componentName } from '../../../../scene/kit/components.ts';
 import { spaceAfter } from '../../../../words/writing.ts';
 import { inTurns, Prose } from '../../../kit/Prose.tsx';
 import { Named } from '../../../stage/Diagram.tsx';
-import styles from './slide.module.css';
+import styles from './stop.module.css';
 
 interface SentenceProps {
   readonly lead?: string;

@@ -2,7 +2,7 @@ import type { StopRun } from '../../../../lessons/format/calls.ts';
 import { minuteText } from '../../../kit/time.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useNow } from '../../../session/selectors.ts';
-import styles from './slide.module.css';
+import styles from './stop.module.css';
 import { TEXT } from './text.ts';
 
 /** A stop that lasts longer than this in the cluster is much quicker on the wall. */

@@ -24,7 +24,7 @@ import type { Mark, Scene } from '../../../../scene/kit/scene.ts';
 import { GLYPHS } from '../../../../scene/kit/sheet/glyphs.ts';
 import { loadView } from '../../../../scene/views.ts';
 import { textOf } from '../../../../testing/scenes/flaws.ts';
-import { onSlide } from '../../../lessons/guide/on-slide.ts';
+import { onSlide } from '../../../lessons/guide/on-wall.ts';
 import { PLAIN_CLUSTER } from '../../../lessons/player/stop-view.ts';
 import { linesOf } from '../../../session/narration/follow-answers.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';

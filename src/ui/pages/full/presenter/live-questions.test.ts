@@ -9,7 +9,7 @@ import { flawsInPlay, type Observer } from '../../../../lessons/prove/proof.ts';
 import { ARCHITECTURE_PARTS, CHOSEN_PART } from '../../../../model/architecture.ts';
 import { switchPower } from '../../../../scene/kit/sheet/acts.ts';
 import { architectureView } from '../../../../scene/map/architecture/index.ts';
-import { onSlide } from '../../../lessons/guide/on-slide.ts';
+import { onSlide } from '../../../lessons/guide/on-wall.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
 import type { Share } from './test-questions.ts';
 import { outputOf, watchUsers, withUsers } from './test-users.ts';

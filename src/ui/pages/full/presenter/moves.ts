@@ -17,7 +17,7 @@ import {
 } from '../../../lessons/player/runner.ts';
 import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
 import { isAtEnd, lessonStore, stopOf } from '../../../lessons/player/store.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import type { Move } from '../../../lessons/teach/notes-line.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
 import { call } from '../../../session/calls.ts';
@@ -26,7 +26,7 @@ import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { hasNextBeat } from '../../../session/story.ts';
 import { isMeantFor, type Press } from './presses.ts';
-import { slideNow, turnPage } from './slide.ts';
+import { slideNow, turnPage } from './shown-stop.ts';
 import { foldTerminal } from './strip.ts';
 import { TEXT } from './text.ts';
 import { isLive } from './what-if.ts';

@@ -16,7 +16,7 @@ import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { goToSlide, move, setBlank } from './moves.ts';
-import { slideNow } from './slide.ts';
+import { slideNow } from './shown-stop.ts';
 import { copyWall } from './wall-copy.ts';
 import { isLive } from './what-if.ts';
 

@@ -8,7 +8,7 @@ import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { usePlayback } from '../../../session/selectors.ts';
 import { Diagram, loadPicture } from '../../../stage/Diagram.tsx';
-import { TEXT } from '../step/text.ts';
+import { TEXT } from '../stop/text.ts';
 import './architecture.css';
 import { useStore } from 'zustand';
 import { Caption } from './Caption.tsx';

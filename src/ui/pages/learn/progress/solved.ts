@@ -3,7 +3,7 @@
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { revisionOf } from '../../../../lessons/released/released-texts.ts';
 import { isAtEnd, type LessonState } from '../../../lessons/player/store.ts';
-import { areAllDone } from '../../../lessons/player/task-steps.ts';
+import { areAllDone } from '../../../lessons/player/task-stops.ts';
 import { note, progress, progressIdOf, schedule } from './progress.ts';
 import { earnedIn, starId } from './stars.ts';
 

@@ -1,7 +1,7 @@
 /** What the reader can earn in a lesson. A star that was missed can be earned on a later visit. */
 import type { Goal, Lesson, Stop } from '../../../../lessons/format/lesson.ts';
 import type { LessonState } from '../../../lessons/player/store.ts';
-import { areAllDone } from '../../../lessons/player/task-steps.ts';
+import { areAllDone } from '../../../lessons/player/task-stops.ts';
 
 export type Feat = 'predicted' | 'solved' | 'reasoned' | 'fixed' | 'unaided' | 'par';
 

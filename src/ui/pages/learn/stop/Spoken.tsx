@@ -10,7 +10,7 @@ import { isAsking } from '../../../lessons/player/standing.ts';
 import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import { viewOf } from '../../../lessons/player/stop-view.ts';
 import { evidenceOf, type LessonState, stopOf } from '../../../lessons/player/store.ts';
-import { marksOf, openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { marksOf, openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { draftsStore } from '../../../lessons/tasks/drafts.ts';

@@ -8,7 +8,7 @@ import { Button } from '../../../kit/Button.tsx';
 import { useOffScript } from '../../../lessons/player/off-script.ts';
 import { restartStop } from '../../../lessons/player/runner.ts';
 import { Said } from '../../../lessons/player/Said.tsx';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { draftsStore } from '../../../lessons/tasks/drafts.ts';
 import { TEXT } from '../../../lessons/tasks/text.ts';

@@ -9,7 +9,7 @@ import { runInTerminal } from '../../../features/terminal/run.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { TOUCH, useMedia } from '../../../kit/use-media.ts';
 import type { LessonState } from '../../../lessons/player/store.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Held } from './Frame.tsx';

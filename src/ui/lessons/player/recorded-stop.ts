@@ -1,6 +1,6 @@
 /** Chooses the title, the picture and the sentences for something that was done in a run. */
 
-import english from '../../../languages/en/recorded-slide.json';
+import english from '../../../languages/en/recorded-stop.json';
 import type { DraftedStop } from '../../../lessons/format/calls.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { componentOf } from '../../../model/machines/address.ts';
@@ -14,7 +14,7 @@ import { paragraphOf } from '../../../words/writing.ts';
 
 type Steps = DraftedStop['steps'];
 
-const TEXT = catalogue('recorded-slide', english);
+const TEXT = catalogue('recorded-stop', english);
 
 /** What has gone wrong, with causes before their symptoms. */
 const TROUBLES: readonly BeatFact['say'][] = [

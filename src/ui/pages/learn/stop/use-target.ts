@@ -5,7 +5,7 @@ import { isLessonMap } from '../../../../model/view-addresses.ts';
 import { withTarget } from '../../../../scene/map/target.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { type LessonState, lessonStore } from '../../../lessons/player/store.ts';
-import { openTaskOf, taskQuestionOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf, taskQuestionOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { controlsOf, type Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
-import { onSlide } from '../../../lessons/guide/on-slide.ts';
+import { onSlide } from '../../../lessons/guide/on-wall.ts';
 import { colourStore } from '../../../lessons/player/colours.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
@@ -11,7 +11,7 @@ import { isPictureOfDetour, keepsPicture, narrowingOf } from '../../../lessons/p
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePreferences, useView } from '../../../session/selectors.ts';
-import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
+import { KeepCrop, useCrop } from '../../learn/stop/crop.ts';
 import { useSelectionMenu } from '../parts/use-selection-menu.tsx';
 import { isLive } from './what-if.ts';
 

@@ -8,7 +8,7 @@ import { plain } from '../../../features/terminal/paint.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { type LessonState, lessonStore, stopOf } from '../../../lessons/player/store.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { countsOf, questionNow } from '../../../lessons/teach/scene.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
 import { preferences } from '../../../session/preferences.ts';

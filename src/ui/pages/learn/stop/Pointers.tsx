@@ -5,7 +5,7 @@ import { bottom, type Rect, rect, right } from '../../../../scene/kit/geometry.t
 import type { Scene } from '../../../../scene/kit/scene.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { stopOf } from '../../../lessons/player/store.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import styles from './picture.module.css';
 

@@ -7,7 +7,7 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Question } from '../../../lessons/player/Question.tsx';
 import { Said } from '../../../lessons/player/Said.tsx';
 import { isAsking } from '../../../lessons/player/standing.ts';
-import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { Example } from '../../../lessons/tasks/Example.tsx';

@@ -10,7 +10,7 @@ import { FailureNotice } from '../../../lessons/player/FailureNotice.tsx';
 import { Question } from '../../../lessons/player/Question.tsx';
 import { next, restartStop, solveTask } from '../../../lessons/player/runner.ts';
 import { Said } from '../../../lessons/player/Said.tsx';
-import { marksOf, noteInVisit, openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { marksOf, noteInVisit, openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { Example } from '../../../lessons/tasks/Example.tsx';
