@@ -81,7 +81,7 @@ for (const view of ['machines', 'idea/cluster'])
     await expect(student.getByRole('heading', { name: say('teach/student.whatIf') })).toBeVisible();
     await expect(student.getByText(/force deleted/)).toBeVisible();
     await expect(pod(student)).toBeHidden();
-    await button(notes, say('teach/notes.returnTo', { slide: 1 })).click();
+    await button(notes, say('teach/notes.returnTo', { stop: 1 })).click();
     for (const page of [wall, student]) await expect(pod(page)).toBeVisible();
 
     await wall.keyboard.press('s');

@@ -6,7 +6,7 @@ import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-test('the first pod fills its outline, and the next step shows it from close up', { tag: '@long' }, async ({
+test('the first pod fills its outline, and the next stop shows it from close up', { tag: '@long' }, async ({
   page,
 }) => {
   const outline = page.locator('[data-id="target/Pod/default/shop"]');
@@ -33,7 +33,7 @@ test('a fix that does not last is not praised, and can be rewound', { tag: '@lon
   await expect(rewind).toHaveCount(0);
 });
 
-test('a picture that the reader has emptied offers to start the step again', { tag: '@long' }, async ({ page }) => {
+test('a picture that the reader has emptied offers to start the stop again', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/kubelet.html?seed=1#2');
   await page.locator('[data-digit="2"]').click();
   await page.locator('[data-id^="crash/"]').first().waitFor();

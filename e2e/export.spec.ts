@@ -87,7 +87,7 @@ test('a story is recorded as a video and a GIF, and the cluster stays where it w
   await expect(playhead).toHaveAttribute('aria-valuetext', before ?? '');
 });
 
-test('a handout has a picture for each step, and can keep its answers for the end', { tag: '@long' }, async ({
+test('a handout has a picture for each stop, and can keep its answers for the end', { tag: '@long' }, async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -96,8 +96,8 @@ test('a handout has a picture for each step, and can keep its answers for the en
   await expect(page.getByRole('button', { name: say('handout.print') })).toBeEnabled();
   await expect(page.getByRole('alert')).toHaveCount(0);
   await expect(page.getByRole('main')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
-  const steps = await page.getByRole('heading', { level: 2 }).count();
-  await expect(page.getByRole('img', { name: like('handout.picture') })).toHaveCount(steps);
+  const stops = await page.getByRole('heading', { level: 2 }).count();
+  await expect(page.getByRole('img', { name: like('handout.picture') })).toHaveCount(stops);
   expect(await findings(page)).toEqual([]);
   const stop = lessonAt('src/lessons/course/chapters/scheduler.yaml').stops.findLast(
     ({ question }) => question !== undefined,

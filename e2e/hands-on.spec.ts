@@ -8,7 +8,7 @@ import { openTask, picture, WAIT, waitUntil } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
 const SERVICES = builtIn('services');
-const step = (place: number): Stop => stopAt(SERVICES, place);
+const stopNumber = (place: number): Stop => stopAt(SERVICES, place);
 const DEPLOYMENTS = builtIn('deployments');
 const SEND = say('tasks.sendRequest');
 const APPLY = say('tasks.file.apply');
@@ -54,9 +54,9 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await goOn(page);
 
   // The picture's sentence is not even spoken while a question is open.
-  await expect(question(page, step(2))).toBeVisible();
+  await expect(question(page, stopNumber(2))).toBeVisible();
   await expect(picture(page)).not.toContainText(answered);
-  await answer(page, step(2), '1');
+  await answer(page, stopNumber(2), '1');
   await run(page, 'kubectl describe shop');
   await expect(main).toContainText(
     pattern`${shown(say('coach.needsType', { command: 'kubectl describe deployment shop' }))}.*doesn't have a resource type`,
@@ -64,8 +64,8 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await run(page, 'kubectl delete pods -l app=shop');
   await atTask(page, 2);
   await press(page, SEND);
-  const reply = shown(step(2).question?.answers[0]?.reply);
-  await expect(main).toContainText(`${say('lesson.youSaid', { text: answerText(step(2), 1) })} ${reply}`);
+  const reply = shown(stopNumber(2).question?.answers[0]?.reply);
+  await expect(main).toContainText(`${say('lesson.youSaid', { text: answerText(stopNumber(2), 1) })} ${reply}`);
   await goOn(page);
 
   await press(page, APPLY);
@@ -73,15 +73,15 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   // The name and the rules of a new Service take a moment.
   await press(page, WAIT);
   await press(page, SEND);
-  await expect(main).toContainText(pattern`${hintText(step(3), 2, 3)}\s*curl: \(7\)`);
+  await expect(main).toContainText(pattern`${hintText(stopNumber(3), 2, 3)}\s*curl: \(7\)`);
   await expect(picture(page).locator('[data-id="result"]')).toContainText(say('ideas/traffic.refused'));
   await expect(editor(page).locator('.marked')).toContainText('targetPort');
   expect(await findings(page)).toEqual([]);
-  // The step allows one of the picture's three fields, and that types its command.
+  // The stop allows one of the picture's three fields, and that types its command.
   await tabTo(page, picture(page).getByRole('textbox'));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('8080\n');
-  await expect(main).toContainText(hintText(step(3), 2, 1));
+  await expect(main).toContainText(hintText(stopNumber(3), 2, 1));
   await openTab(page, say('tasks.terminal'));
   await expect(page.getByRole('log')).toContainText('kubectl patch service/shop');
   await press(page, SEND);
@@ -90,7 +90,7 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await expect(picture(page)).toContainText(/Welcome to the shop|Everything is free/);
   await append(page, 7, '\ntrack: stable');
   await goOn(page);
-  await answer(page, step(5), '2');
+  await answer(page, stopNumber(5), '2');
   await append(page, 7, 'po', 2);
   await expect(main).toContainText(say('lesson.right'));
   // The sign may take two lines.
@@ -110,7 +110,7 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.insertText('ports: [{ port: 80, targetPort: 9090 }]');
   await page.keyboard.press('Control+Enter');
-  await waitUntil(page, () => main.filter({ hasText: firstSentence(step(6).say) }).isVisible());
+  await waitUntil(page, () => main.filter({ hasText: firstSentence(stopNumber(6).say) }).isVisible());
   await goOn(page, say('lesson.finish'));
   await expect(main).toContainText(say('learn.end.learned'));
   await expect(main.locator('.press')).toBeInViewport({ ratio: 1 });
@@ -121,12 +121,12 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   expect(await findings(page)).toEqual([]);
 });
 
-test('work survives a reload and going back, and a step can be started again or skipped', { tag: '@long' }, async ({
+test('work survives a reload and going back, and a stop can be started again or skipped', { tag: '@long' }, async ({
   page,
 }) => {
   await page.goto('learn/services.html#3');
   await append(page, 6, ' # mine');
-  await expect(page.getByRole('main')).toContainText(hintText(step(3), 1, 1));
+  await expect(page.getByRole('main')).toContainText(hintText(stopNumber(3), 1, 1));
   await button(page, WAIT).click();
   await button(page, SEND).click();
   await atTask(page, 2);
@@ -151,13 +151,13 @@ test('work survives a reload and going back, and a step can be started again or 
   await expect(editor(page)).not.toContainText('# ours');
   await expect(page.getByText(say('tasks.file.states.new'))).toBeVisible();
 
-  // Without the client, the solution works only from the start of the step.
+  // Without the client, the solution works only from the start of the stop.
   await run(page, 'kubectl delete pod client --now');
   await expect(page.getByRole('log')).toContainText('"client" deleted');
   await button(page, say('lesson.skip')).click();
-  await expect(page.getByRole('heading', { name: step(4).name })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole('heading', { name: stopNumber(4).name })).toBeVisible({ timeout: 90_000 });
   await button(page, say('tasks.back')).click();
-  await expect(page.getByRole('heading', { name: step(3).name })).toBeVisible();
+  await expect(page.getByRole('heading', { name: stopNumber(3).name })).toBeVisible();
   await expect(button(page, say('lesson.goOn'))).toBeEnabled();
   await expect(button(page, say('lesson.goal.alone'))).toBeVisible();
   await page.getByRole('tab', { name: 'service.yaml' }).click();
@@ -173,9 +173,9 @@ test('work survives a reload and going back, and a step can be started again or 
   await expect(page.getByRole('button', { name: /Deployment shop/ }).first()).toBeVisible();
 });
 
-test('a saved step beyond the end of a rewritten lesson opens its last one', { tag: '@long' }, async ({ page }) => {
+test('a saved stop beyond the end of a rewritten lesson opens its last one', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/services.html#40');
-  await expect(page.getByRole('heading', { name: step(6).name })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole('heading', { name: stopNumber(6).name })).toBeVisible({ timeout: 90_000 });
   await expect(page).toHaveURL(/#6$/);
 });
 
@@ -193,7 +193,7 @@ test('the terminal has the keyboard for a typed task, and neither wraps a table 
   await page.goto('learn/first-pod.html#2');
   await expect(prompt(page)).toBeFocused({ timeout: 90_000 });
   const rows = page.locator('.xterm-rows > div');
-  // What the first step has printed is in the scrollback.
+  // What the first stop has printed is in the scrollback.
   await expect(page.getByRole('log')).toContainText('pod/shop created');
   await expect(rows.first()).toHaveText(/^\$\s*$/);
   await page.keyboard.type('kubectl get pods -A -o wide\n');
@@ -213,7 +213,7 @@ test('the cook laughs at a failed command, and gives up when his puzzle is solve
   await expect(cook).toContainText(shown(stopAt(DEPLOYMENTS, 8).cook?.taunt), { timeout: 90_000 });
   await run(page, 'kubectl delete deployment cook');
   await expect(cook).toHaveAttribute('data-mood', 'laughing');
-  // If his pods left before the shop's own are ready, requests would fail, and the step would end otherwise.
+  // If his pods left before the shop's own are ready, requests would fail, and the stop would end otherwise.
   await run(page, stopAt(DEPLOYMENTS, 8).tasks![0]!.solution.join('; '));
   await waitUntil(page, () => cook.filter({ hasText: shown(stopAt(DEPLOYMENTS, 8).cook?.defeat) }).isVisible());
   expect(await findings(page)).toEqual([]);

@@ -123,20 +123,20 @@ test(
     const student = await (await browser.newContext({ baseURL })).newPage();
     await student.goto(link.replace('learn/', ''));
     await press(student, NEXT);
-    // A question has no glossary, and a skipped step does not look done.
+    // A question has no glossary, and a skipped stop does not look done.
     await expect(student.getByRole('button', { name: WRONG, exact: true })).toBeVisible(SLOW);
     await expect(student.locator('span[data-term]')).toHaveCount(0);
     await expect(student.locator('a[href]:not([href^="#"])')).toHaveCount(0);
     await expect(student.getByRole('button', { name: say('tasks.whole') })).toHaveCount(0);
     await expect(student.locator(`nav button[title*="${DEPLOYING.name}"] i`)).toHaveCSS('background-size', '0% 100%');
     await press(student, say('homework-page.work.handIn'));
-    await press(student, say('homework-page.work.goTo', { step: 1 }));
+    await press(student, say('homework-page.work.goTo', { stop: 1 }));
     await expect(student.getByRole('heading', { name: DEPLOYING.name })).toBeVisible(SLOW);
     await type(student, `${DEPLOY}; ${EXPOSE}`);
     await untilTicked(student, 1);
     expect(await findings(student)).toEqual([]);
     await press(student, say('homework-page.work.again'));
-    await expect(student.getByRole('dialog', { name: say('homework-page.work.stepAgainTitle') })).toBeVisible();
+    await expect(student.getByRole('dialog', { name: say('homework-page.work.stopAgainTitle') })).toBeVisible();
     await student.keyboard.press('Escape');
     await expect(student.getByRole('img', { name: DONE })).toHaveCount(1);
     await press(student, NEXT);

@@ -1,5 +1,5 @@
 /**
- * Finishes lessons with the keyboard alone, by typing their own solutions, and keeps a picture of each step.
+ * Finishes lessons with the keyboard alone, by typing their own solutions, and keeps a picture of each stop.
  * It plays one lesson of each form. `LESSONS=. npx playwright test keyboard` plays all whose path matches.
  */
 
@@ -37,7 +37,7 @@ async function typeSteps(page: Page, steps: readonly Step[], files: Files): Prom
 const isTypable = (step: Step): boolean =>
   typeof step === 'string' || 'apply' in step || 'write' in step || 'wait' in step;
 
-/** Answers, starts what the step does, and skips to its end. */
+/** Answers, starts what the stop does, and skips to its end. */
 async function watch(page: Page, stop: Stop): Promise<void> {
   const { question, typed, buttonAt, do: [command] = [] } = stop;
   const focused = page.locator(':focus');
@@ -54,7 +54,7 @@ async function watch(page: Page, stop: Stop): Promise<void> {
   const end = button(page, ONWARD);
   await expect(skip.or(end)).toBeVisible({ timeout: 90_000 });
   if (await button(page, say('lesson.nextBeat')).isVisible()) await page.keyboard.press('Shift+Tab');
-  // If the step ended just before a key arrived, that key would leave it.
+  // If the stop ended just before a key arrived, that key would leave it.
   await skip.and(focused).evaluateAll(([found], label) => {
     if (found instanceof HTMLElement && found.innerText.startsWith(label)) found.click();
   }, say('lesson.skip'));
@@ -117,7 +117,7 @@ for (const path of lessonPaths().filter((one) => WANTED.test(one) && /course\/(?
       }
       if (tasks !== undefined) await predict(page, stop);
       for (const [k, { solution }] of tasks?.entries() ?? []) {
-        // Only the running lesson knows the names that a step's `let` stands for.
+        // Only the running lesson knows the names that a stop's `let` stands for.
         const hasName = stops
           .flatMap((one) => Object.keys(one.let ?? {}))
           .some((one) => JSON.stringify(solution).includes(`$${one}`));

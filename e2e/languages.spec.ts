@@ -7,7 +7,7 @@ import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
 import { cutText } from './text-size.ts';
 import { pattern, say } from './words.ts';
 
-const FIRST_STEP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
+const FIRST_STOP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
 
 const applying = (language: string): string =>
   firstSentence(say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 }, language));
@@ -40,7 +40,7 @@ test("a lesson's phrases are loaded with that lesson", { tag: '@long' }, async (
   const scripts: string[] = [];
   page.on('request', (request) => scripts.push(...(/languages\/(.*)\.js/.exec(request.url())?.slice(1) ?? [])));
   await page.goto('index.html?lang=de&lesson=kubectl');
-  await expect(page.getByText(FIRST_STEP).first()).toBeVisible();
+  await expect(page.getByText(FIRST_STOP).first()).toBeVisible();
   expect(scripts).toEqual(['de', 'de/kubectl']);
 });
 
@@ -69,7 +69,7 @@ test.describe('a browser that prefers Chinese', () => {
   });
 });
 
-test("a lesson's Chinese page leads into the lesson, where the switch keeps the step", async ({ page }) => {
+test("a lesson's Chinese page leads into the lesson, where the switch keeps the stop", async ({ page }) => {
   await page.goto('learn/zh/first-pod.html');
   await expect(page.getByRole('heading', { level: 1 })).toContainText(
     translated('first-pod', builtIn('first-pod').title, 'zh'),

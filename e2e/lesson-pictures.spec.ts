@@ -50,7 +50,7 @@ test.describe('on a phone', { tag: '@long' }, () => {
       await expect(picture(page)).toContainText(String(replicas));
     }
     await expect(page.getByRole('heading', { name: taskText(stop, 2) })).toBeInViewport();
-    // The step does not allow deleting a pod, so a tap only asks about it.
+    // The stop does not allow deleting a pod, so a tap only asks about it.
     await picture(page).locator('[data-part^="Pod/"]').first().tap();
     await expect(page.getByRole('log')).toContainText('kubectl describe pod');
     await expect(page.getByRole('log')).not.toContainText('kubectl delete');

@@ -16,7 +16,7 @@ export function builtIn(name: string): Lesson {
 /** Counts from 1, as addresses do. */
 export function stopAt({ title, stops }: Lesson, place: number): Stop {
   const stop = stops[place - 1];
-  if (stop === undefined) throw new Error(`“${title}” has no step ${place}.`);
+  if (stop === undefined) throw new Error(`“${title}” has no stop ${place}.`);
   return stop;
 }
 

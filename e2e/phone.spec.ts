@@ -72,7 +72,7 @@ test('the first lesson needs no typing, and shows the effect of each command', a
   await expect(prompt(page)).not.toBeFocused();
 });
 
-test('a tap on a pod shows the beginning of its description, and selects it only in that step', {
+test('a tap on a pod shows the beginning of its description, and selects it only in that stop', {
   tag: '@long',
 }, async ({ page }) => {
   await page.goto('learn/first-pod.html#1');

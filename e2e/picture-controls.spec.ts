@@ -1,6 +1,6 @@
 /**
- * Finishes the steps that have `touch` through their pictures' own controls, by keyboard. The moves are found without a
- * browser, by src/headless/picture-moves.ts. `LESSONS=. npx playwright test picture-controls` plays all such steps.
+ * Finishes the stops that have `touch` through their pictures' own controls, by keyboard. The moves are found without a
+ * browser, by src/headless/picture-moves.ts. `LESSONS=. npx playwright test picture-controls` plays all such stops.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -63,7 +63,7 @@ for (const path of PATHS) {
   test(`the pictures of ${name} do its tasks`, { tag: '@long' }, async ({ page }) => {
     test.setTimeout(10 * 60_000);
     for (const { stop: index, tasks } of movesIn(path).filter(({ tasks }) => tasks.some(Array.isArray)))
-      await test.step(`step ${index + 1}`, async () => {
+      await test.step(`stop ${index + 1}`, async () => {
         const stop = stops[index];
         await page.goto(`learn/${name}.html?seed=${SEED}#${index + 1}`);
         await expect(page.getByRole('region', { name: stop?.name, exact: true })).toBeVisible({ timeout: 120_000 });

@@ -137,26 +137,26 @@ test.describe('from the back row', () => {
     await expect(page.locator('[data-part="scheduler"]')).toBeInViewport({ ratio: 0.999 });
   });
 
-  test('a student’s question takes three clicks or one command, and Escape returns to the slide', {
+  test('a student’s question takes three clicks or one command, and Escape returns to the stop', {
     tag: '@long',
   }, async ({ page }) => {
     test.slow();
     const part = (id: string) => page.locator(`[data-part="${id}"]`);
     const whatIf = button(page, say('app/presenter.labels.whatIf'));
     const headline = wall(page).locator('header');
-    async function goTo(slide: number): Promise<void> {
+    async function goTo(place: number): Promise<void> {
       await page.keyboard.press('g');
-      await button(page, stopAt(LECTURE, slide).name).click();
-      await expect(headline).toContainText(shown(stopAt(LECTURE, slide).intro));
+      await button(page, stopAt(LECTURE, place).name).click();
+      await expect(headline).toContainText(shown(stopAt(LECTURE, place).intro));
       await expect(wall(page)).toHaveAttribute('aria-busy', 'false');
     }
-    async function returnTo(slide: number): Promise<void> {
-      await expect(button(page, say('app/presenter.returnTo', { slide }))).toBeVisible();
+    async function returnTo(place: number): Promise<void> {
+      await expect(button(page, say('app/presenter.returnTo', { stop: place }))).toBeVisible();
       await isReadable(page);
       if (await page.locator('[data-prompt]').isVisible()) await page.keyboard.press('Escape');
       await page.keyboard.press('Escape');
-      await expect(page.locator('[data-view]')).toHaveAttribute('data-view', stopAt(LECTURE, slide).view ?? '');
-      await expect(told(page)).toHaveText(`${slide} / ${LECTURE.stops.length}`);
+      await expect(page.locator('[data-view]')).toHaveAttribute('data-view', stopAt(LECTURE, place).view ?? '');
+      await expect(told(page)).toHaveText(`${place} / ${LECTURE.stops.length}`);
     }
     await page.goto('index.html?teach');
     await button(page, say('app/presenter.lessons.ready.present')).click();
@@ -218,7 +218,7 @@ test.describe('from the back row', () => {
     const pods = page.locator('[data-part^="Pod/default/shop"]');
     const owner = page.locator('[data-part="group/Deployment/default/shop"]');
     const prompt = page.locator('[data-prompt]');
-    const back = button(page, say('app/presenter.returnTo', { slide: 15 }));
+    const back = button(page, say('app/presenter.returnTo', { stop: 15 }));
     await page.goto('index.html?teach');
     await button(page, say('app/presenter.lessons.ready.present')).click();
     await expect(page.getByRole('heading', { name: stopAt(LECTURE, 1).name })).toBeVisible();
@@ -326,7 +326,7 @@ test.describe('from the back row', () => {
       .toBeGreaterThanOrEqual(0);
 
     await page.keyboard.press('w');
-    const back = button(page, say('app/presenter.returnTo', { slide: 1 }));
+    const back = button(page, say('app/presenter.returnTo', { stop: 1 }));
     await expect(back).toBeVisible();
     await part('switch/scheduler').click();
     await expect(button(page, say('map.plane.switchOn', { name: 'kube-scheduler' }))).toBeVisible();
@@ -343,7 +343,7 @@ test.describe('from the back row', () => {
     await expect(part('switch/scheduler')).toHaveCount(0);
   });
 
-  test('every slide of the lecture can be read, and no question has a picture beside it', { tag: '@long' }, async ({
+  test('every stop of the lecture can be read, and no question has a picture beside it', { tag: '@long' }, async ({
     page,
   }) => {
     test.setTimeout(400_000);
@@ -386,7 +386,7 @@ test('a copy of the lecture is rearranged in the editor, kept across a reload, a
     .getByRole('button', { name: say('lesson-editor.remove'), exact: true })
     .click();
   await button(say('lesson-editor.add')).click();
-  await page.getByRole('menuitem', { name: say('lesson-editor.kinds.slide') }).click();
+  await page.getByRole('menuitem', { name: say('lesson-editor.kinds.bullets') }).click();
   await page.getByRole('textbox', { name: say('lesson-editor.fields.labels.minutes') }).fill('5');
   const stops = LECTURE.stops.length;
   const minutes = LECTURE.stops.slice(1).reduce((sum, stop) => sum + (stop.minutes ?? 0), 5);

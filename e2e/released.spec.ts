@@ -78,7 +78,7 @@ test.describe('storage.json of c8ab79a5', () => {
     await open(page, baseURL!, 'detour.link.txt');
     await page.reload();
     await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
-    await expect(button(page, say('app/presenter.returnTo', { slide: 1 }))).toBeVisible();
+    await expect(button(page, say('app/presenter.returnTo', { stop: 1 }))).toBeVisible();
   });
 
   test("has the kept detour as the teacher's draft", async ({ page }) => {
@@ -93,7 +93,7 @@ test.describe('storage.json of c8ab79a5', () => {
     await expect(page.getByLabel(like('stars.count', { count: 1 }))).toBeVisible();
   });
 
-  test('resumes homework at its answer, with the tasks of its first step done', async ({ page, baseURL }) => {
+  test('resumes homework at its answer, with the tasks of its first stop done', async ({ page, baseURL }) => {
     await open(page, baseURL!, 'keep-it-up.homework.link.txt');
     await expect(page.getByText(say('lesson.youSaid', { text: 'etcd' }), { exact: true })).toBeVisible();
     await button(page, /Grow the shop/).click();

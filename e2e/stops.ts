@@ -1,4 +1,4 @@
-/** Getting through a lesson's step by keyboard. */
+/** Getting through a lesson's stop by keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Stop } from '../src/lessons/format/lesson.ts';
 import { button, press } from './keys.ts';
@@ -7,14 +7,14 @@ import { like, pattern, say } from './words.ts';
 /** The name of the button that lets time pass. */
 export const WAIT = say('tasks.wait', { seconds: 30 });
 
-/** The names of the button that ends a step. */
+/** The names of the button that ends a stop. */
 export const ONWARD = pattern`^(${say('lesson.goOn')}|${say('lesson.finish')})$`;
 
 const MORE_HELP = pattern`^(${say('tasks.hint')}|${say('tasks.anotherHint')}|${say('tasks.solution')})$`;
 
 export const picture = (page: Page): Locator => page.getByRole('region', { name: say('learn.cluster'), exact: true });
 
-/** The ticks of a step with several tasks, while that one is open. */
+/** The ticks of a stop with several tasks, while that one is open. */
 export const openTask = (page: Page, place: number | RegExp): Locator =>
   page.getByRole('img', { name: like('tasks.place', { place }) });
 

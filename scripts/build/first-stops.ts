@@ -1,4 +1,4 @@
-/** The first step of each scenario, as the engine tells it and the map draws it. stills.ts runs this. */
+/** The first stop of each scenario, as the engine tells it and the map draws it. stills.ts runs this. */
 
 import { createCluster, Lookahead } from '../../src/engine/cluster.ts';
 import { loadAllParts } from '../../src/engine/parts.ts';
@@ -24,7 +24,7 @@ export { drawingsOf, openingsOf } from './lesson-openings.ts';
 /** What a lesson shows that has no picture of its own. */
 const EMPTY: Readonly<Record<string, Stop>> = { empty: { name: '' }, workers: { name: '', show: ['workers'] } };
 
-export function firstSteps(lessons: readonly (readonly [name: string, lesson: Lesson])[]) {
+export function firstStops(lessons: readonly (readonly [name: string, lesson: Lesson])[]) {
   loadAllParts();
   const fresh = createCluster({ seed: 1, version: CURRENT_VERSION });
   const scenarios = lessons.map(([name, lesson]) => ({ name, lesson, cluster: fresh }));
@@ -54,11 +54,11 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
   });
 }
 
-/** By the names of their files. The steps may come from a copy of this module that speaks another language. */
-export async function stillsOf(steps: ReturnType<typeof firstSteps>): Promise<[string, Still][]> {
+/** By the names of their files. The stops may come from a copy of this module that speaks another language. */
+export async function stillsOf(stops: ReturnType<typeof firstStops>): Promise<[string, Still][]> {
   const view = await loadView('map');
   const said = (english = ''): string => PAGE_TRANSLATION.phrases[english] ?? english;
-  return steps.flatMap(({ name, title, say, step, state, draw }) => {
+  return stops.flatMap(({ name, title, say, step, state, draw }) => {
     const { lead, rest } = step ? beatText(step.fact) : { lead: said(say), rest: '' };
     const picture = pictureOf(state, { title: said(title), lead, rest }, step?.parts ?? []);
     const drawn = Object.entries(STILL_SIZES).map(([layout, size]): [string, Still] => [

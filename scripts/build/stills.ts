@@ -24,7 +24,7 @@ export function stills(): Plugin {
         return [name, lessonAt(join(import.meta.dirname, `../../src/lessons/course/scenarios/${name}.yaml`))] as const;
       });
       const english = await load();
-      const steps = english.firstSteps(lessons);
+      const stops = english.firstStops(lessons);
       const openings = english.openingsOf(lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)]));
       const scope = globalThis as TranslationScope;
       const drawings = new Map<string, unknown>();
@@ -34,7 +34,7 @@ export function stills(): Plugin {
         scope.translation = code === 'en' ? undefined : translationOf(code);
         const own = code === 'en' ? english : await load();
         scope.translation = undefined;
-        for (const [name, picture] of await own.stillsOf(steps))
+        for (const [name, picture] of await own.stillsOf(stops))
           this.emitFile({
             type: 'asset',
             fileName: `embed-stills/${code}-${name}.js`,

@@ -11,7 +11,7 @@ it.each(withControls)('the controls of %s do the tasks that are meant for them',
   expect(found.filter(({ tasks }) => tasks.includes('unsolved'))).toEqual([]);
 });
 
-it('finds the presses that a task takes, and none if the step allows the wrong control', async () => {
+it('finds the presses that a task takes, and none if the stop allows the wrong control', async () => {
   const lesson = lessonAt('src/lessons/course/basics/deployments.yaml');
   const [first, second] = lesson.stops as [Stop, Stop];
   const movesWith = async (touch: string[]) =>

@@ -1,11 +1,11 @@
-/** Every view on the stage, in the rooms of a desktop, a phone, an embed and a slide. */
+/** Every view on the stage, in the rooms of a desktop, a phone, an embed and the wall. */
 import { expect, it } from 'vitest';
 import { answered } from '../headless/scene.ts';
 import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
 import { clusterOf } from '../testing/scenes/clusters.ts';
 import { flawsOf } from '../testing/scenes/flaws.ts';
 import { stagingAt } from '../ui/lessons/guide/in-frame.ts';
-import { onSlide } from '../ui/lessons/guide/on-wall.ts';
+import { onWall } from '../ui/lessons/guide/on-wall.ts';
 import type { Focus } from './kit/focus.ts';
 import type { Size } from './kit/geometry.ts';
 import type { Scene } from './kit/scene.ts';
@@ -18,7 +18,7 @@ const ROOMS: readonly (readonly [name: string, least: number, size: Size, focus:
   ['beside a terminal', 15, { width: 800, height: 748 }, { hasControls: true, staging: { room: { hasPanel: true } } }],
   ['a phone', 14, { width: 360, height: 600 }, { hasControls: true }],
   ['an embed', 14, { width: 760, height: 440 }, { staging: stagingAt(undefined) }],
-  ['a slide', 12, { width: 764, height: 344 }, { staging: onSlide() }],
+  ['the wall', 12, { width: 764, height: 344 }, { staging: onWall() }],
 ];
 
 const watched = clusterOf({
@@ -45,7 +45,7 @@ async function scenesOf(address: string): Promise<(readonly [name: string, least
   const view = await loadView(address);
   return ROOMS.map(([name, least, size, focus]) => [
     name,
-    // To fit on a slide, it keeps only its components' names at full size. The short lecture's test checks those.
+    // To fit on the wall, it keeps only its components' names at full size. The short lecture's test checks those.
     address === 'architecture' && isFar(focus) ? 8 : least,
     answered(view, watched, { ...focus, isLive: true }, size),
   ]);

@@ -1,6 +1,6 @@
 import { withoutStop } from './writing.ts';
 
-/** What Kubernetes says is cut after so many words, so that a step fits the two lines of a slide or a figure. */
+/** What Kubernetes says is cut after so many words, so that a step fits the two lines of a headline or a figure. */
 const MOST_WORDS = 12;
 const CUT = ' …';
 

@@ -69,7 +69,7 @@ export class BridgeClients {
 
   /** Whether time is theirs just now. The past can be looked at in peace, and a pause counts once all have hung up. */
   get haveTime(): boolean {
-    if (this.host.detours.guardsSlide) return false;
+    if (this.host.detours.guardsStop) return false;
     if (!this.areThere || this.host.history()?.isPast !== false) return false;
     return this.exchanges.size > 0 || this.host.player.playing || this.slowReplay.isFlying(this.now);
   }
@@ -88,7 +88,7 @@ export class BridgeClients {
     if (visit?.do === 'allowWebhooks') return;
     this.ticker.catchUp(2 * BUSY_MS);
     this.dropStale();
-    this.heardAt = visit === null || this.host.detours.guardsSlide ? Number.NEGATIVE_INFINITY : this.host.clock.now();
+    this.heardAt = visit === null || this.host.detours.guardsStop ? Number.NEGATIVE_INFINITY : this.host.clock.now();
     this.ticker.wake(BUSY_MS);
     if (visit === null) for (const id of [...this.exchanges.keys()]) this.take({ do: 'close', id });
     else this.take(visit);
@@ -108,9 +108,9 @@ export class BridgeClients {
       if (this.webhooks.delete(`${answer.server} ${answer.call}`) && !history.isPast)
         history.input({ act: 'answerWebhook', answer }, () => {});
     } else if (visit.do === 'open') {
-      const { guardsSlide } = this.host.detours;
-      if (history.isPast && !guardsSlide) this.host.returnToNewest();
-      if (this.allowsWebhooks && !guardsSlide && !history.cluster.calls.allowsWebhooks)
+      const { guardsStop } = this.host.detours;
+      if (history.isPast && !guardsStop) this.host.returnToNewest();
+      if (this.allowsWebhooks && !guardsStop && !history.cluster.calls.allowsWebhooks)
         history.input({ act: 'allowWebhooks' }, () => {});
       this.listenForWebhooks(history);
       if (isRead(visit.request)) this.read(history, id, visit.request);
@@ -143,8 +143,8 @@ export class BridgeClients {
         return;
       }
       this.exchanges.set(id, { readOnlyCall, isWaiting: true });
-      // A slide's clock does not run for a read, so the answer cannot wait for its time.
-      if (this.host.detours.guardsSlide) for (const piece of readOnlyCall.take(cluster, Infinity)) this.tell(id, piece);
+      // A stop's clock does not run for a read, so the answer cannot wait for its time.
+      if (this.host.detours.guardsStop) for (const piece of readOnlyCall.take(cluster, Infinity)) this.tell(id, piece);
       else this.slowReplay.add(readOnlyCall.way, cluster.now, this.host.player.visitedRate);
     } catch {
       stopIfPartMissed();

@@ -19,11 +19,11 @@ interface DetourHost {
 const FOLLOWING: ReadonlySet<ToWorker['type']> = new Set(['visit', 'play', 'answerCommand', 'runUntilIdle']);
 
 /**
- * Keeps a teacher's own acts out of the branch in which slides are played. Such an act waits until the page has stopped
+ * Keeps a teacher's own acts out of the branch in which a lesson is played. Such an act waits until the page has stopped
  * the lesson and begun a detour, so that no call of the lesson lands in the detour either.
  */
 export class Detours {
-  guardsSlide = false;
+  guardsStop = false;
   private readonly host: DetourHost;
   private readonly waiting: ToWorker[] = [];
   /** A detour stands still until its first act, which gives the teacher time to aim. */
@@ -40,7 +40,7 @@ export class Detours {
       this.host.player.play();
     }
     const follows = this.waiting.length > 0 && FOLLOWING.has(message.type);
-    if (!this.guardsSlide || !(isAct || follows)) return false;
+    if (!this.guardsStop || !(isAct || follows)) return false;
     this.waiting.push(message);
     if (isAct) this.host.post({ type: 'unscripted' });
     return true;
@@ -56,7 +56,7 @@ export class Detours {
   }
 
   private guard(isOn: boolean): void {
-    this.guardsSlide = isOn;
+    this.guardsStop = isOn;
     if (isOn) this.playsOnAct = false;
     else for (const message of this.waiting.splice(0)) this.host.receive(message);
   }

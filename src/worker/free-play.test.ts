@@ -326,7 +326,7 @@ describe('undo', () => {
     expect(cluster.terminal('1').text).toContain('undo: nothing was undone');
   });
 
-  it("leaves the slides' own acts alone in a detour", () => {
+  it("leaves the stops' own acts alone in a detour", () => {
     const reader = new Reader();
     reader.send({ type: 'freePlay', isOn: false });
     for (const step of ['begin', 'open'] as const) reader.send({ type: 'detour', order: { do: step } });

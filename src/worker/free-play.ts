@@ -33,8 +33,8 @@ export class FreePlay {
   /** The reader wants results before steps. */
   isBrisk = false;
   private readonly host: FreePlayHost;
-  /** In a detour, how many inputs belong to the slides. */
-  private slideInputs: number | undefined;
+  /** In a detour, how many inputs belong to the stops. */
+  private lessonInputs: number | undefined;
   /** An input that misses a part of the engine is received again. */
   private prepared: Input | undefined;
 
@@ -44,17 +44,17 @@ export class FreePlay {
 
   /** A detour is free play too. */
   noteDetour(order: DetourOrder | undefined): void {
-    if (order?.do === 'open') this.slideInputs ??= this.host.shown.history?.entered.length;
-    else if (order?.do !== 'guard' || order.isOn) this.slideInputs = undefined;
+    if (order?.do === 'open') this.lessonInputs ??= this.host.shown.history?.entered.length;
+    else if (order?.do !== 'guard' || order.isOn) this.lessonInputs = undefined;
   }
 
   private get isOn(): boolean {
-    return this.isAskedFor || this.slideInputs !== undefined;
+    return this.isAskedFor || this.lessonInputs !== undefined;
   }
 
   /** A detour is told to an audience, step by step. */
   get hasBursts(): boolean {
-    return this.isAskedFor && this.isBrisk && this.slideInputs === undefined;
+    return this.isAskedFor && this.isBrisk && this.lessonInputs === undefined;
   }
 
   /** A large cluster is too slow to run twice, and real programs keep its clock running anyway. */
@@ -101,7 +101,7 @@ export class FreePlay {
   private undoLast(history: History): string | undefined {
     const { shown, show } = this.host;
     this.catchUp(history);
-    const title = history.undoLast(this.slideInputs);
+    const title = history.undoLast(this.lessonInputs);
     if (title === undefined) return undefined;
     // The page has to know the branch before its first frame, to give it its parent's past.
     shown.tellHistory(history.branch);

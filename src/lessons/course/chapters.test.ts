@@ -1,4 +1,4 @@
-/** The sweep proves that these steps can be done, and that their controls are drawn. */
+/** The sweep proves that these stops can be done, and that their controls are drawn. */
 import { describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { type Stop, viewAt } from '../format/lesson.ts';

@@ -89,7 +89,7 @@ export function draftOf(run: RunToDraft, seeds = CHECKED_SEEDS): Draft {
 }
 
 function* stepsOfDraft(run: RunToDraft, done: Done, seeds: number, early?: Draft): Generator<DraftProgress, Draft> {
-  // The slides before a detour have to play as their author has written them.
+  // The stops before a detour have to play as their author has written them.
   const cluster = { ...optionsForLesson(run.options), ...(run.detour === undefined && { followsCalls: true }) };
   const drafter = new Drafter(cluster, seeds, run);
   const leftOut = Object.keys(run.options).filter((key) => !(key in cluster));
@@ -132,7 +132,7 @@ class Drafter {
   private readonly generated: ReadonlyMap<string, Finding>;
 
   constructor(options: ClusterOptions, seeds: number, { choices, detour }: RunToDraft) {
-    // A lead-in leaves out earlier slides and the objects that they created, so a detour's objects cannot be counted.
+    // A lead-in leaves out earlier stops and the objects that they created, so a detour's objects cannot be counted.
     this.generated = new Map(
       [...findingsOf(choices)].map(([name, finding]) => [name, detour ? { ...finding, nth: undefined } : finding]),
     );

@@ -25,7 +25,7 @@ export interface Observation {
 
 export interface Difference extends Observation {
   readonly expected: number | string;
-  /** The step's solution changes this, so another right solution may leave it otherwise. */
+  /** The stop's solution changes this, so another right solution may leave it otherwise. */
   readonly isChoice?: boolean;
 }
 

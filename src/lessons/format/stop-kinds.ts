@@ -1,6 +1,6 @@
 import type { Lesson, Stop } from './lesson.ts';
 
-/** A slide of bullets or of code and a plain question have none. */
+/** A stop of bullets or of code and a plain question have none. */
 export function hasPicture(stop: Stop): boolean {
   const words = stop.bullets ?? stop.question ?? stop.writtenAnswer ?? (stop.view ? undefined : stop.example);
   return words === undefined || (stop.do ?? stop.until ?? stop.tasks ?? stop.control ?? stop.goal) !== undefined;

@@ -62,7 +62,7 @@ export const isHandsOn = ({ stops }: Lesson): boolean => stops.some(({ tasks }) 
 export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>
   stops.slice(0, index + 1).findLast(({ shop }) => shop !== undefined)?.shop === true;
 
-/** A task of a step with controls is done in the picture, unless it says otherwise, or it needs a command or a file. */
+/** A task of a stop with controls is done in the picture, unless it says otherwise, or it needs a command or a file. */
 export function isForPicture(stop: Stop, { touch, example = stop.example, solution }: Task): boolean {
   const needsFile = (step: Step): boolean =>
     typeof step === 'string' ? editedIn(stop).some((name) => step.includes(name)) : 'write' in step || 'apply' in step;

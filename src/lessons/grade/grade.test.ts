@@ -99,7 +99,7 @@ stops:
   expect(rowOf({ ...work, stops: [{ isPlayed: false }, { ms: 1_000 }] }, varied)?.points).toEqual([0]);
 });
 
-it('a step that the student has made impossible ends the replay with a note', () => {
+it('a stop that the student has made impossible ends the replay with a note', () => {
   const work = new Student(lesson).type('kubectl get pods').handIn();
   expect(rowOf({ ...work, stops: [...work.stops, { answer: 1 }, {}] })).toMatchObject({
     points: [0, 0, 1, 0],

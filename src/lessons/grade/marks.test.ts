@@ -36,7 +36,7 @@ it.each([
   expect(marked(work)).toMatchObject({ points: [points, 0], notes: [expect.stringMatching(note)] });
 });
 
-it('later work is kept again once a correction of an earlier step may have made it succeed', () => {
+it('later work is kept again once a correction of an earlier stop may have made it succeed', () => {
   const typed = (type: string): HandIn['stops'][number] => ({ inputs: [{ ms: 1, terminal: '1', type }] });
   const work: Partial<HandIn> = {
     stops: [typed('right'), typed('later')],

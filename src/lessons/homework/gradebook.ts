@@ -77,7 +77,7 @@ function checked(lesson: Lesson, work: HandIn): Pick<Row, 'work' | 'notes'> {
 
 /** What else may make the replay differ from what the student saw. */
 function changesIn(own: LessonSignature, { of }: HandIn): string[] {
-  const notes = of.stops === own.stops ? [] : [TEXT.notes.changedSteps];
+  const notes = of.stops === own.stops ? [] : [TEXT.notes.changedStops];
   return of.given === undefined || of.given === own.given ? notes : [...notes, TEXT.notes.changedFiles];
 }
 

@@ -59,7 +59,7 @@ it('a comment in a command hands out no file', () => {
   expect(filesWith(FIX.replace('INTRO', `A.\n    prepare: ["echo 'a #1'; cat web.yaml"]`))).toContain('web.yaml');
 });
 
-it('the teacher is told when a later step plays a solution', () => {
+it('the teacher is told when a later stop plays a solution', () => {
   expect(giveawaysOf(lessonOf(FIX))).toEqual([]);
   expect(giveawaysOf(lessonOf(`${FIX}  - { name: Next, say: Next., prepare: [{ apply: web.yaml }] }`))).toEqual([
     { stop: 1, what: 'web.yaml' },

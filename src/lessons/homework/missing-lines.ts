@@ -10,7 +10,7 @@ import { TEXT } from './homework-text.ts';
 
 const WORDS = TEXT.missing;
 
-/** What a task's conditions would give away: where to look, or the outcome that its step's question asks for. */
+/** What a task's conditions would give away: where to look, or the outcome that its stop's question asks for. */
 export type Secret = 'place' | 'outcome';
 
 export function missingLinesOf(checks: readonly Check[], told: Told = [], secret?: Secret): string[] {

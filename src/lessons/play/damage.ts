@@ -1,4 +1,4 @@
-/** Notices when the reader has removed or changed something that the step's own solution leaves alone. */
+/** Notices when the reader has removed or changed something that the stop's own solution leaves alone. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { fieldAt } from '../../runs/steps/fields.ts';
@@ -16,7 +16,7 @@ const vitalsOf = (object: KubernetesObject): string =>
     ),
   ]);
 
-/** `files` are the texts that the step's editor began with. What they describe, Apply brings back. */
+/** `files` are the texts that the stop's editor began with. What they describe, Apply brings back. */
 export function damageIn(
   cluster: SimulatedCluster,
   start: SimulatedCluster,

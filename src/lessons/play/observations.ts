@@ -79,7 +79,7 @@ function* ofUsers(cluster: SimulatedCluster, start: SimulatedCluster): Generator
   const value = { 100: 'all', 0: 'none' }[percent] ?? 'some';
   yield ['served', { what: 'served', kind: '', name: '', value }];
   const before = start.users().find(({ name, since }) => name === users.name && since === users.since);
-  // Where the step begins with an outage, the count only says how long the reader has taken.
+  // Where the stop begins with an outage, the count only says how long the reader has taken.
   if (before?.served?.percent !== 100) return;
   const failed = Math.max(0, unansweredOf(users.total) - unansweredOf(before.total));
   yield ['failed', { what: 'failed', kind: '', name: '', value: failed }];

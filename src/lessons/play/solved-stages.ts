@@ -1,4 +1,4 @@
-/** What a step's own solution makes of the cluster. */
+/** What a stop's own solution makes of the cluster. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';

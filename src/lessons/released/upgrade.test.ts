@@ -49,7 +49,7 @@ it('a word hands out a file that no solution uses only if it is written as code'
   expect(filesWith(lesson.replace('INTRO', 'Fill in `answers`.'))).toContain('answers');
 });
 
-it("the name of a step, or a later step's text, hands out no file", () => {
+it("the name of a stop, or a later stop's text, hands out no file", () => {
   expect(filesWith(`${FIX}  - { name: web.yaml, intro: You have written web.yaml., say: Well done. }`)).toEqual([
     'broken-web.yaml',
   ]);

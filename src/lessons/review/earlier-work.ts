@@ -13,7 +13,7 @@ import { objectIn, ownObjects, WORKLOADS } from './wrong-work.ts';
 const KINDS = [...WORKLOADS, 'Service', 'Pod'];
 
 /**
- * An object from an earlier step's task that this task's condition counts on, although the student is not told so.
+ * An object from an earlier stop's task that this task's condition counts on, although the student is not told so.
  * `diligent` has done the earlier tasks, and `lazy` has not.
  */
 export function unnamedWorkIn(
@@ -22,7 +22,7 @@ export function unnamedWorkIn(
   diligent: SimulatedCluster,
   lazy: SimulatedCluster,
 ): string | undefined {
-  // A Service often has the name of a Deployment that the step prepares.
+  // A Service often has the name of a Deployment that the stop prepares.
   const prepared = ownObjects(lazy, KINDS).map(({ object }) => object.metadata.name);
   return ownObjects(diligent, KINDS).find(({ object }) => {
     const { name = '' } = object.metadata;

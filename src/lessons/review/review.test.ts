@@ -47,7 +47,7 @@ it('an answer that a restarted scheduler makes false is found, unless it stays d
   expect(doubtsIn([stop({ stay: true })])).toEqual([]);
 });
 
-it('a task that is easier without the one before it is found, also across the steps of homework', () => {
+it('a task that is easier without the one before it is found, also across the stops of homework', () => {
   expect(doubtsIn([{ name: 'Both', tasks: [deploy, drain] }])).toEqual(['out-of-order 0 tasks[1].until']);
   expect(doubtsIn([{ name: 'Both', tasks: [deploy, { ...drain, afterPrevious: true }] }])).toEqual([]);
   const steps = [deploy, drain].map((task) => ({ name: task.text, tasks: [task] }));

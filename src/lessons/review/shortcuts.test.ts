@@ -102,7 +102,7 @@ it.each([
   expect([earns(lesson, lazy), earns(lesson, honest), doubtsIn(lesson)]).toEqual([false, true, []]);
 });
 
-it('a step that needs a task which can be skipped has to prepare it, or say so', () => {
+it('a stop that needs a task which can be skipped has to prepare it, or say so', () => {
   const create = 'kubectl create configmap colours';
   const first = { text: 'Create.', until: { objects: 'ConfigMap/colours' }, solution: [create] };
   const until = { ...first.until, where: { 'metadata.labels.a': 'b' } };

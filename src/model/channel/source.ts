@@ -64,7 +64,7 @@ export interface ClusterSource {
   visible(visible: boolean): void;
   /** Shows another time of a branch, by default of the current one. */
   seek(at: number, branch?: number): void;
-  /** Leaves a slide for a branch of its own, or returns to it. */
+  /** Leaves a stop for a branch of its own, or returns to it. */
   detour?(order: DetourOrder): void;
   renameBranch(branch: number, name: string): void;
   deleteBranch(branch: number): void;
@@ -127,7 +127,7 @@ export type EngineEvent =
   | { readonly type: 'declined'; readonly why: 'nothingToUndo' | 'nothingAhead' }
   /** The lines that a typed `undo` adds to its terminal. They are no part of the run. */
   | { readonly type: 'undoTyped'; readonly terminal: string; readonly text: string }
-  /** An act on a guarded slide waits for a detour. */
+  /** An act on a guarded stop waits for a detour. */
   | { readonly type: 'unscripted' }
   | { readonly type: 'detourBegun'; readonly start: DetourStart }
   | { readonly type: 'history'; readonly history: HistoryView }

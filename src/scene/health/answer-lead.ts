@@ -2,7 +2,7 @@
 import { wordCount } from '../../words/writing.ts';
 import type { AnswerLine } from './what-is-said.ts';
 
-/** So many words fill two lines of a slide's headline. */
+/** So many words fill two lines of the headline on the wall. */
 export const MOST_LEAD_WORDS = 22;
 /** A shorter headline, such as "All requests keep failing", takes the next clause along even if that is not decisive. */
 const FEW_WORDS = 6;

@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Query } from '../../model/channel/query.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
 import { onceForEach } from '../../model/once-for-each.ts';
-import type { LeftBySlides } from '../../model/protocol/detour.ts';
+import type { LeftByStops } from '../../model/protocol/detour.ts';
 import type { Repair } from '../../model/protocol/diagnosis.ts';
 import { isCommand } from '../../model/protocol/main-messages.ts';
 import type { Beat } from '../../model/protocol/story.ts';
@@ -66,7 +66,7 @@ export interface Memory {
   /** The colours that the apps have had so far, by `namespace/name`. */
   readonly colours?: Readonly<Record<string, string>>;
   /** The faults, losses and objects that were there when the reader took over. The view leaves them out. */
-  readonly baseline?: LeftBySlides;
+  readonly baseline?: LeftByStops;
   /** The keys of the pods that had a node in the first scene. */
   readonly settled?: ReadonlySet<string>;
   /** The keys of all pods that have had a node, in the order in which they got it. */

@@ -320,7 +320,7 @@ describe('workloads', () => {
     expect(look(watched).text('Secret/default/keys')).toBe('Secret keys missing');
   });
 
-  it('a detour names the faults of the slides as theirs, and leaves out their unused objects', () => {
+  it('a detour names the faults of the stops as theirs, and leaves out their unused objects', () => {
     const watched = running();
     const { cluster, state } = watched;
     const meddle = (target: string): void => {
@@ -329,9 +329,9 @@ describe('workloads', () => {
       cluster.advance(100);
     };
     meddle('kind-worker');
-    const leftBySlides = { faults: state.faults.map(({ id }) => id), etcdRevision: state.etcdRevision };
+    const baseline = { faults: state.faults.map(({ id }) => id), etcdRevision: state.etcdRevision };
     meddle('kind-worker2');
-    const focus = { staging: illustration(['*']), memory: { baseline: leftBySlides } };
+    const focus = { staging: illustration(['*']), memory: { baseline } };
     const { boxes } = answered(mapAt('map'), watched, focus, SIZE);
     const faults = boxes.flatMap(({ id, tooltip }) => (id.startsWith('fault/') && tooltip?.split('\n')) || []);
     expect(faults.map((words) => words.startsWith('From the slides'))).toEqual([true, false]);

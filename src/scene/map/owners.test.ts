@@ -83,7 +83,7 @@ it('a CronJob shows the Job that runs, and counts those that are complete', () =
   expect(seen.join(' | ')).toMatch(/[23] Jobs,Job/);
 });
 
-it('a restart stays on its pod and in the table, but not on a slide without the API server', () => {
+it('a restart stays on its pod and in the table, but not on the wall without the API server', () => {
   const watched = running();
   const pod = 'Pod/default/ledger-0';
   watched.cluster.inject({ kind: 'container-crash', target: 'default/ledger-0' });

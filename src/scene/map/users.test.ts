@@ -220,8 +220,8 @@ it('a detour counts only its own failures', () => {
   cluster.advance(10_000);
   end(cluster);
   cluster.advance(20_000);
-  const leftBySlides = { faults: [], etcdRevision: state.etcdRevision, unserved: unservedBy(state.users) };
+  const baseline = { faults: [], etcdRevision: state.etcdRevision, unserved: unservedBy(state.users) };
   const said = (focus: Focus): string => wordsIn(answered(mapAt('machines'), watched, focus, SIZE), 'users');
   expect(said({})).toMatch(/failed earlier/);
-  expect(said({ staging: illustration(['*']), memory: { baseline: leftBySlides } })).toBe('100 % served');
+  expect(said({ staging: illustration(['*']), memory: { baseline } })).toBe('100 % served');
 });

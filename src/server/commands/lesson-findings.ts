@@ -109,7 +109,7 @@ export function findingsInFairness(text: string, examples?: Files, isHomework = 
   const findingOf = (doubt: Doubt): Finding => ({
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
     what: textOfDoubt(doubt),
-    // A teacher may well want one step to build on another, or students to write a file themselves.
+    // A teacher may well want one stop to build on another, or students to write a file themselves.
     ...((!isHomework || ['builds-on', 'unlisted'].includes(doubt.kind) || doubt.isLenient) && { level: 'warning' }),
   });
   const findings = reviewOf({ lesson, isHomework, triesFixes: true }).doubts.map(findingOf);

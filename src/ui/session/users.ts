@@ -33,7 +33,7 @@ export function letUsersIn(
     act: 'ask',
     users: { to: service, via, ...calls, ...rest, ...(from !== 'outside' && { from }) },
   });
-  // A lesson keeps the clock still between its steps. Elsewhere only the reader pauses it.
+  // A lesson keeps the clock still between its stops. Elsewhere only the reader pauses it.
   if (session.view.getState().ledBy) playUnlessPaused(session);
 }
 

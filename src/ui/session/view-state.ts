@@ -94,10 +94,10 @@ export interface View {
   readonly refusal: { readonly act: Act['act']; readonly message: string } | null;
   /** What the trace is of: an object or a message. */
   readonly traced: ObjectRef | number | null;
-  /** Leaves out the objects that a lesson's step is not about. */
+  /** Leaves out the objects that a lesson's stop is not about. */
   readonly narrow?: (state: ClusterState) => ClusterState;
   /** What leads the reader, if anything does. `frame` is an embed, a lab or the tour, around which the page scrolls. */
-  readonly ledBy?: 'task' | 'slide' | 'detour' | 'frame';
+  readonly ledBy?: 'task' | 'wall' | 'detour' | 'frame';
   /** How the page stages its views. The stage adds what it knows itself. */
   readonly staging?: Staging;
   readonly memory?: Memory;

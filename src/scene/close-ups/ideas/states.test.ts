@@ -10,7 +10,7 @@ import { bySuite } from '../../../engine/testing/effort.ts';
 import { pictureFlaws, wordCount } from '../../../testing/pictures/flaws.ts';
 import { picturesByLanguage, TESTED_IDEAS } from '../../../testing/pictures/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from '../../../testing/pictures/reader.ts';
-import { onSlide } from '../../../ui/lessons/guide/on-wall.ts';
+import { onWall } from '../../../ui/lessons/guide/on-wall.ts';
 import { withCaption } from '../../kit/caption.ts';
 import type { Size } from '../../kit/geometry.ts';
 import { illustration } from '../../kit/staging.ts';
@@ -60,9 +60,9 @@ describe.each(ideas)('%s', (idea, picture, states) => {
       ),
     );
     expect(flaws).toEqual([]);
-    const slide = { staging: onSlide() };
+    const wall = { staging: onWall() };
     // Present mode enlarges a scene so that 12 px become 20, and the map makes use of that.
-    expect(pictureFlaws(reader.scene(DESK, slide), idea === 'cluster' ? 12 : undefined)).toEqual([]);
+    expect(pictureFlaws(reader.scene(DESK, wall), idea === 'cluster' ? 12 : undefined)).toEqual([]);
     expect(wordCount(reader.scene())).toBeLessThanOrEqual(idea === 'cluster' ? MOST_WORDS_ON_MAP : MOST_WORDS);
     const still = reader.scene(DESK, { hasControls: false });
     expect(pictureFlaws(still)).toEqual([]);

@@ -41,7 +41,7 @@ export function addObjects(
     if (isGateway(object)) graph.join(graph.users(), [part], 'entrance');
   }
   if ([...graph.parts.values()].some((part) => part.namespace === namespace)) return;
-  const kind = includes(focus, 'context') ? WORDS.empty : WORDS.emptyStep;
+  const kind = includes(focus, 'context') ? WORDS.empty : WORDS.emptyStop;
   graph.add({ id: `empty/${namespace}`, type: 'absent', name: '', kind, namespace, rows: [] });
 }
 

@@ -134,7 +134,7 @@ export function serviceCard(context: AppsContext, service: Service, width: numbe
 }
 
 function whyAlone(context: AppsContext, service: Service): string {
-  // A lesson's step may leave its workload out.
+  // A lesson's stop may leave its workload out.
   if (countEndpoints(context.state, keyIn(service)).all > 0) return endpointsText(context, service);
   if (service.spec.externalName) return WORDS.service.alias(service.spec.externalName);
   return selectorOf(service) ? WORDS.service.noMatch(selectorOf(service)) : WORDS.service.noSelector;

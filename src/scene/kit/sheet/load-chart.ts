@@ -170,7 +170,7 @@ export function addLoadChart(
       colour: colours[lane],
     }),
   ]);
-  // What has prepared a lesson's step was not the reader's doing.
+  // What has prepared a lesson's stop was not the reader's doing.
   const places = acts
     .filter((at) => at > Math.max(span.from, secretsIn(sheet.focus).before ?? 0))
     .map(scaleOf(span.from, to, plot.x, right(plot)));

@@ -19,7 +19,7 @@ let wantedSize = SMALL;
 
 /**
  * Draws with type of at least this size wherever it fits. Every picture leaves room for German, so English has some to
- * spare, and a figure or a slide spends that on larger type.
+ * spare, and a figure or Present mode spends that on larger type.
  */
 export function withType<T>(size: number, draw: () => T): T {
   const before = wantedSize;

@@ -41,7 +41,7 @@ const ALWAYS: readonly Part[] = ['apiserver', 'workloads', 'services', 'rule-dot
 const OPTIONAL = ['kubectl', 'users', 'etcd', ...CLIENTS, ...AGENTS] as const;
 const CONTROLS = ['switch/', 'plug/'];
 const LARGEST_TYPE = 26;
-/** A slide cannot be scrolled, so the small print gives way until all components are in sight. */
+/** The wall cannot be scrolled, so the small print gives way until all components are in sight. */
 const LEAST_FAR = 8;
 const MOST_NODES = 8;
 /** A room that is narrower than this is a figure's or a phone's. */

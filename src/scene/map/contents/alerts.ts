@@ -35,7 +35,7 @@ export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean
     .filter((one) => one.since > state.now || !placesOf(one).some(isRed))
     .map((one) => ({
       id: `fault/${one.id}`,
-      words: earlier.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
+      words: earlier.includes(one.id) ? TEXT.ofStops(brokenText(one)) : brokenText(one),
       fault: one.id,
     }));
   const hasOwnAlert = (component: Component): boolean =>

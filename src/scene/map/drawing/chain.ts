@@ -18,7 +18,7 @@ import type { MapDrawing } from './shared.ts';
 const BELOW = 10;
 const PITCH = 2 * NUMBER_RADIUS + 2;
 
-/** Where the list has no room, the numbers stand alone, except on a slide. `strip` lies below the layout. */
+/** Where the list has no room, the numbers stand alone, except on the wall. `strip` lies below the layout. */
 export function addChain(map: MapDrawing, corner: Rect, strip: ChainList | undefined): void {
   const { sheet, contents, layout } = map;
   const { chain } = sheet.focus;

@@ -242,7 +242,7 @@ function sideOf(sheet: Sheet, contents: Contents, fit: Fit, x: number, gap: numb
   // Nobody can unfold the nodes of a figure, so its headings rather stand above their rows.
   const count = nodes.length + (entryBesideNodes(sheet, contents, needsRuleDots(contents)) === undefined ? 0 : 1);
   const foldsNodes = count > columnsIn(width - 2 * x - own - gap, gap) && count <= columnsIn(width - 2 * x - 4, gap);
-  // On a slide, a single row would leave the room below its heading empty.
+  // On the wall, a single row would leave the room below its heading empty.
   const isAlone = isWide && !fit.isSnug && rows.length === 1 && !parts.has('users') && sheet.height >= HIGH_FOR_ONE_ROW;
   const givesWay = isAlone || (roomAround(sheet.focus).isCompact === true && pooling === undefined && foldsNodes);
   const hasGutter = !plane && parts.has('workloads') && (isWide || left >= own + 40) && !givesWay;

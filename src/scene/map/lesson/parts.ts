@@ -49,7 +49,7 @@ export function lessonParts(sheet: Sheet): Set<Part> {
   for (const detail of MAP_DETAILS) add(only?.includes(detail), detail);
   add(only?.includes('cloud'), 'absent');
   add(includes(focus, 'aids'), 'steppers');
-  // Nobody copies a whole name from a slide.
+  // Nobody copies a whole name from the wall.
   add(!hasPlane && !isFar(focus), 'full-names');
   // Where the plug is the one thing to try, a click on a pod must not delete it.
   add(parts.has('kubectl'), 'deleting');

@@ -4,7 +4,7 @@ import { chainOn } from '../../../testing/map/claims.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, PHONE, Reader } from '../../../testing/pictures/reader.ts';
 import { textOf } from '../../../testing/scenes/flaws.ts';
-import { onSlide } from '../../../ui/lessons/guide/on-wall.ts';
+import { onWall } from '../../../ui/lessons/guide/on-wall.ts';
 import { linksOf } from '../../kit/chain.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Scene } from '../../kit/scene.ts';
@@ -87,8 +87,8 @@ it('keeps the clock running in free play while it shows only pods and customers'
   expect(speed()).toBe('story');
 });
 
-it('a slide shows that a stopped scheduler leaves pods without a node', () => {
-  const staging = onSlide();
+it('the wall shows that a stopped scheduler leaves pods without a node', () => {
+  const staging = onWall();
   const { boxes } = new Reader(picture).example('scheduler').wait(3_000).scene(DESK, { staging });
   expect(textOf(boxes)).toMatch(/no node/i);
 });

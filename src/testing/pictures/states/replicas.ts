@@ -140,7 +140,7 @@ export const STATES: States = {
       .press(/^Delete pod/)
       .wait(500)
       .until(/missing.*counts 2 1 too few/, { withinMs: 0 }),
-  'a slide shows the gap while it plays': (reader) => {
+  'a stop shows the gap while it plays': (reader) => {
     const { focus } = reader.example().press('more-pods').wait(500);
     reader.focus = { staging: illustration([], { playback: 'stepped' }) };
     reader.until(/counts 3 1 too few/, { withinMs: 0 }).focus = focus;

@@ -13,7 +13,7 @@ const moments = () => import('./moment.ts');
 const textOfRun = async (run: Moment): Promise<string> =>
   (await import('../../../runs/file/run-file.ts')).writeRun(run);
 
-/** Whoever is given a detour gets its cluster, without the slides. */
+/** Whoever is given a detour gets its cluster, without the lesson. */
 async function currentRun(session: Session): Promise<Moment> {
   const moment = await (await moments()).takeMoment(session);
   const { detour, lesson: _, ...sight } = moment.sight;

@@ -46,9 +46,9 @@ function Panel({ id, object, onDone }: PanelProps): ReactNode {
   const session = useSession();
   const element = useRef<HTMLFieldSetElement>(null);
   useGivesFocusBack(element);
-  const mayTouch = useView((view) => view.ledBy === 'slide' || view.ledBy === 'detour' || allowsAll(view));
+  const mayTouch = useView((view) => view.ledBy === 'wall' || view.ledBy === 'detour' || allowsAll(view));
   const all = useChoices(useCallback((own: Session) => matchesOf(own, id), [id]));
-  // On a phone or a slide, it would hide half of the picture together with the menu, so it opens in the menu's place.
+  // On a phone or on the wall, it would hide half of the picture together with the menu, so it opens in the menu's place.
   const isPresenting = useView(({ presenting }) => presenting);
   const isFolded = useMedia('(max-width: 519px)') || isPresenting;
   const isService = object.kind === 'Service';

@@ -41,7 +41,7 @@ async function runNow(session: Session, line: string): Promise<void> {
   const all = [current, ...ids];
   const free = (await Promise.all(all.map((id) => lookAt(session, id)))).find(isAtLaptopPrompt);
   showTerminal(session, free?.id);
-  // In Present mode, a slide shows the command and its output by itself.
+  // In Present mode, a stop shows the command and its output by itself.
   const guide = guideOf(session);
   if (!session.view.getState().presenting || !guide || guide.isHeld) showTab(session, 'terminal');
   type(session, `${line}\n`);

@@ -21,7 +21,7 @@ let underWay: Promise<Outcome> | undefined;
 let notice: Root | undefined;
 let hiding: ReturnType<typeof setTimeout> | undefined;
 
-/** For a reader who presents or has installed the page. It speaks only of news, and never stays on a slide. */
+/** For a reader who presents or has installed the page. It speaks only of news, and never stays on the wall. */
 export async function keepWholeCopy(): Promise<void> {
   if (SINGLE_FILE_SITE) return;
   const outcome = await fetchWhole();
@@ -70,7 +70,7 @@ function show(state: 'working' | 'ready' | 'failed' | 'impossible', forMs?: numb
   clearTimeout(hiding);
   if (forMs !== undefined) hiding = setTimeout(hide, forMs);
   notice ??= createRoot(document.createElement('div'));
-  // A popover is seen above a slide in full screen too, but can be clicked only as a part of it.
+  // A popover is seen above a lesson in full screen too, but can be clicked only as a part of it.
   const box = (
     <div role="status" popover="manual" className={styles.notice} ref={(element) => element?.showPopover()}>
       {TEXT[state]}

@@ -11,7 +11,7 @@ const { sample } = TEXT;
 const SPOKEN = { minutes: 3, notes: sample.notes };
 
 export const STOPS = {
-  slide: { name: sample.heading, bullets: [sample.first, sample.second], ...SPOKEN },
+  bullets: { name: sample.heading, bullets: [sample.first, sample.second], ...SPOKEN },
   command: {
     name: sample.command,
     ...CLUSTER,

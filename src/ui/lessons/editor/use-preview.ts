@@ -6,13 +6,13 @@ import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
 import { hashOf } from '../../../lessons/format/variation.ts';
 import { StopError } from '../../../lessons/walk/lesson-steps.ts';
-import { onSlide } from '../guide/on-wall.ts';
+import { onWall } from '../guide/on-wall.ts';
 import { drawSheets, type HandoutPage } from '../handout/sheets.ts';
 import { type Objection, objectionsOf, useReview } from '../player/use-review.ts';
 
 /** The room that a picture has in Present mode. */
 const ROOM = { width: 764, height: 344 };
-const AS_PRESENTED = onSlide();
+const AS_PRESENTED = onWall();
 
 interface Preview {
   /** For each stop that has been played. */

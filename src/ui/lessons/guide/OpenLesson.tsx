@@ -19,7 +19,7 @@ import { TEXT } from '../player/text.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import { copyLessonLink, editLesson, leaveLesson, saveLesson } from './full-page.ts';
 import styles from './Guide.module.css';
-import { Step } from './StopItem.tsx';
+import { StopItem } from './StopItem.tsx';
 import { isUnsolved } from './unsolved.ts';
 
 const TasksInGuide = lazy(() => import('../tasks/TasksInGuide.tsx'));
@@ -52,9 +52,9 @@ export default function OpenLesson() {
       <Boundary>
         <ShownWork />
       </Boundary>
-      <ol className={styles.steps} aria-label={TEXT.panel.steps}>
+      <ol className={styles.stops} aria-label={TEXT.panel.stops}>
         {[...(lesson?.stops.keys() ?? [])].map((place) => (
-          <Step
+          <StopItem
             key={place}
             name={stopOf(state, place)?.name ?? ''}
             ahead={place - index}
@@ -62,7 +62,7 @@ export default function OpenLesson() {
             onPress={() => void goTo(session, place)}
           >
             {place === index && stop && <Content stop={stop} />}
-          </Step>
+          </StopItem>
         ))}
       </ol>
       <div className={styles.next}>

@@ -3,7 +3,7 @@ import { Icon } from '../../kit/icons.tsx';
 import styles from './Guide.module.css';
 import { TEXT } from './text.ts';
 
-interface StepProps {
+interface StopItemProps {
   readonly name: string;
   /** How far it lies beyond the present one; below 0 it is done. */
   readonly ahead: number;
@@ -15,7 +15,7 @@ interface StepProps {
 }
 
 /** A stop in the column; when it becomes the present one it comes into view. */
-export function Step({ name, ahead, isUnsolved, onPress, children }: StepProps) {
+export function StopItem({ name, ahead, isUnsolved, onPress, children }: StopItemProps) {
   const state = ahead < 0 && !isUnsolved ? 'done' : ahead === 0 ? 'now' : 'later';
   const item = useRef<HTMLLIElement>(null);
   const first = useRef(state);
@@ -28,13 +28,13 @@ export function Step({ name, ahead, isUnsolved, onPress, children }: StepProps) 
       if (!isOpening) element.scrollIntoView({ block: 'nearest' });
       isOpening = false;
     });
-    for (const step of [element, element.previousElementSibling ?? element]) sizes.observe(step);
+    for (const stop of [element, element.previousElementSibling ?? element]) sizes.observe(stop);
     return () => sizes.disconnect();
   }, [state]);
   return (
-    <li ref={item} className={styles.step} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
+    <li ref={item} className={styles.stop} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
       {state === 'done' ? <Icon name="check" /> : <i aria-hidden="true" />}
-      <h3 className={styles.stepTitle}>
+      <h3 className={styles.stopTitle}>
         <button type="button" aria-expanded={Boolean(children)} onClick={onPress}>
           {name}
           {!(ahead < 0 && isUnsolved) && <span className="visually-hidden"> ({TEXT[state]})</span>}

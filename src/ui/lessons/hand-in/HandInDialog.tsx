@@ -57,9 +57,9 @@ function Missing() {
       )}
       <Unseen />
       {lacking.some(({ stop }) => stop === index) && <p>{TEXT.work.stillOpen}</p>}
-      {elsewhere.length > 0 && <p>{TEXT.work.onlyInStep}</p>}
+      {elsewhere.length > 0 && <p>{TEXT.work.onlyInStop}</p>}
       {elsewhere.length > 0 && (
-        <div className={styles.steps}>
+        <div className={styles.stops}>
           {elsewhere.map((stop) => (
             <Button key={stop} small onClick={() => void revisit(session, stop)}>
               {TEXT.work.goTo(stop + 1)}

@@ -7,7 +7,7 @@ import { useLesson } from '../player/use-lesson.ts';
 import styles from './hand-in.module.css';
 import { workStore } from './work.ts';
 
-/** Where a student answers the present step in their own words. */
+/** Where a student answers the present stop in their own words. */
 export function WrittenAnswer() {
   const store = workStore(useSession());
   const written = useStore(store, (work) => work.written);

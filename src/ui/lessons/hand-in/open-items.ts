@@ -5,7 +5,7 @@ export interface OpenItem extends Item {
   readonly why: 'unanswered' | 'skipped' | 'undone' | 'unchecked';
 }
 
-/** What is missing in the steps that a student has seen. Of a withheld condition the page knows only whether it was tried. */
+/** What is missing in the stops that a student has seen. Of a withheld condition the page knows only whether it was tried. */
 export function openItemsOf(lesson: Lesson, work: HandIn, doneLabels: readonly string[]): OpenItem[] {
   return itemsOf(lesson).flatMap((item): OpenItem[] => {
     const { kind, stop } = item;

@@ -57,8 +57,8 @@ it('reports its score, and resumes in the next visit', async () => {
 });
 
 it.each([
-  ['its last step', [typed(40), { answer: 1 }]],
-  ['its first step', []],
+  ['its last stop', [typed(40), { answer: 1 }]],
+  ['its first stop', []],
 ])('of work that is too long in %s, the score, the solved tasks and the first commands are kept', async (_, before) => {
   const { api, keeper } = visit();
   const standing = { earned: 5, possible: 5, done: ['1.1', '1.2', '2', '3'], isFinished: true };

@@ -116,7 +116,7 @@ export class LmsKeeper implements Keeper {
 const withoutClock = ({ stops }: HandIn): StopWork[] => stops.map((stop) => ({ ...stop, ms: undefined }));
 
 /**
- * As much of the work as fits: without the versions of a file that were saved over at once, then without its last steps
+ * As much of the work as fits: without the versions of a file that were saved over at once, then without its last stops
  * and inputs. The items that are `done` always fit, so they stay done on another computer.
  */
 async function payloadOf(work: HandIn, done: readonly string[]): Promise<string> {
@@ -141,7 +141,7 @@ async function payloadOf(work: HandIn, done: readonly string[]): Promise<string>
   return (await fitting(fits)) ?? '';
 }
 
-/** The beginning of the work. Each step and each input counts as one. */
+/** The beginning of the work. Each stop and each input counts as one. */
 function firstOf(stops: readonly StopWork[], count: number): StopWork[] {
   const [stop, ...rest] = stops;
   if (stop === undefined || count <= 0) return [];

@@ -32,9 +32,9 @@ interface Work {
   readonly earlier?: HandIn['earlier'];
   readonly written?: HandIn['written'];
   readonly isFinished: boolean;
-  /** All of the work when the student last changed steps. The cluster on the page has it only up to the present one. */
+  /** All of the work when the student last changed stops. The cluster on the page has it only up to the present one. */
   readonly whole?: HandIn;
-  /** The labels of the items that were done before the student changed steps, or that a learning platform remembers as done. */
+  /** The labels of the items that were done before the student changed stops, or that a learning platform remembers as done. */
   readonly doneBefore?: readonly string[];
   readonly state: 'opening' | 'restoring' | 'open';
   readonly keeping: Keeper['place'] | 'failed' | 'other-tab';
@@ -72,7 +72,7 @@ export async function openHomework(session: Session, signal: AbortSignal): Promi
   if (await openWork(session, homework, saved)) void keepUntil(session, keeper, signal);
 }
 
-/** Shows saved work, or else the first step. False if that fails, and then what the browser keeps stays as it is. */
+/** Shows saved work, or else the first stop. False if that fails, and then what the browser keeps stays as it is. */
 async function openWork(
   session: Session,
   homework: Homework,
@@ -139,7 +139,7 @@ export async function startAnew(session: Session): Promise<void> {
   markForeign(session);
 }
 
-/** Shows a step that the student has seen, as they left it. The work on all others is kept. */
+/** Shows a stop that the student has seen, as they left it. The work on all others is kept. */
 export async function revisit(session: Session, index: number): Promise<void> {
   const store = workStore(session);
   keepGoal(session);
@@ -156,10 +156,10 @@ export async function revisit(session: Session, index: number): Promise<void> {
   }
 }
 
-export function startStepAnew(session: Session): Promise<void> {
-  const step = lessonStore(session).getState().index + 1;
+export function startStopAnew(session: Session): Promise<void> {
+  const stop = lessonStore(session).getState().index + 1;
   const { doneBefore } = workStore(session).getState();
-  workStore(session).setState({ doneBefore: doneBefore?.filter((label) => Number.parseInt(label, 10) !== step) });
+  workStore(session).setState({ doneBefore: doneBefore?.filter((label) => Number.parseInt(label, 10) !== stop) });
   return restartStop(session);
 }
 
@@ -200,7 +200,7 @@ export function keepGoal(session: Session): void {
     lessonStore(session).setState({ visits: visits.with(index, { ...visit, marks: [{ isDone: true }] }) });
 }
 
-/** Ticks off the tasks of the present stop that were done on another computer, or before the student changed steps. */
+/** Ticks off the tasks of the present stop that were done on another computer, or before the student changed stops. */
 function keepDoneBefore(session: Session): void {
   const { doneBefore = [] } = workStore(session).getState();
   const state = lessonStore(session).getState();
@@ -210,7 +210,7 @@ function keepDoneBefore(session: Session): void {
   if (marks && doneBefore.length > 0 && !state.isBusy) keepMarks(session, marks);
 }
 
-/** Undefined while a step is being prepared, because the run and the lesson do not fit together then. */
+/** Undefined while a stop is being prepared, because the run and the lesson do not fit together then. */
 export async function workNow(session: Session): Promise<HandIn | undefined> {
   const before = lessonStore(session).getState();
   if (workStore(session).getState().state !== 'open') return undefined;

@@ -8,7 +8,7 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { askedVersion } from '../player/asked-version.ts';
 import { lessonOfAddress } from '../player/source.ts';
 import styles from './handout.module.css';
-import { Answer, hasAnswer, StepSheet } from './StopSheet.tsx';
+import { Answer, hasAnswer, StopSheet } from './StopSheet.tsx';
 import { drawSheets, type HandoutPage } from './sheets.ts';
 import { TEXT } from './text.ts';
 
@@ -71,7 +71,7 @@ export default function Handout({ lesson: given }: { readonly lesson?: Lesson })
           </h1>
           {lesson.description && <p>{lesson.description}</p>}
           {sheets.map((sheet, i) => (
-            <StepSheet
+            <StopSheet
               key={sheet.stop.name}
               number={i + 1}
               sheet={sheet}

@@ -20,8 +20,8 @@ interface HandoutPageProps {
   readonly sheet: HandoutPage;
 }
 
-/** One step with its picture. Without its answer, the picture and the text are those from before it happens. */
-export function StepSheet({
+/** One stop with its picture. Without its answer, the picture and the text are those from before it happens. */
+export function StopSheet({
   number,
   sheet,
   showsAnswer,
@@ -31,7 +31,7 @@ export function StepSheet({
   const isRevealed = showsAnswer || !hasAnswer(sheet);
   const scene = !hasPicture(sheet.stop) ? undefined : isRevealed ? sheet.reached : sheet.before;
   return (
-    <section className={styles.step}>
+    <section className={styles.stop}>
       <div>
         {' '}
         <h2>
@@ -82,7 +82,7 @@ export function StepSheet({
 /** An entry of the last page. */
 export function Answer({ number, sheet }: HandoutPageProps): ReactNode {
   return (
-    <div className={styles.step}>
+    <div className={styles.stop}>
       <h3>
         {number}. {sheet.stop.name}
       </h3>

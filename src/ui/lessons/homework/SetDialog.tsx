@@ -105,7 +105,7 @@ function Fairness({ objections }: { readonly objections: readonly Objection[] | 
       {objections?.length === 0 && <p data-good="">{TEXT.set.fair}</p>}
       {objections?.map((one) => (
         <p key={`${one.stop} ${one.path} ${one.text}`} className={styles.warning}>
-          {TEXT.set.inStep(
+          {TEXT.set.inStop(
             one.stop + 1,
             better.fixed.includes(one) ? one.text.replace(HOMEWORK.wrongWork.instead(one.tighter ?? ''), '') : one.text,
           )}

@@ -7,7 +7,7 @@ import { useSession } from '../../session/context.ts';
 import styles from './FailureNotice.module.css';
 import { restartStop } from './runner.ts';
 
-/** Says why an attempt does not pass, and offers to go back to the start of the step. */
+/** Says why an attempt does not pass, and offers to go back to the start of the stop. */
 export function FailureNotice({ failure }: { readonly failure: FailedAttempt | undefined }): ReactNode {
   const session = useSession();
   if (failure === undefined) return null;

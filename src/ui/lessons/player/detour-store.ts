@@ -1,4 +1,4 @@
-import type { DetourStart, LeftBySlides } from '../../../model/protocol/detour.ts';
+import type { DetourStart, LeftByStops } from '../../../model/protocol/detour.ts';
 import type { Speed } from '../../../model/protocol/playback.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -20,7 +20,8 @@ export interface Detour extends Pick<LessonState, 'auto' | 'beat'> {
   readonly start: DetourStart;
   readonly held: HeldPlace;
   readonly wasPaused: boolean;
-  readonly leftBySlides?: LeftBySlides;
+  /** Saved runs have it under this name. */
+  readonly leftBySlides?: LeftByStops;
 }
 
 export const detourStore = perSession(() => createImmerStore<{ readonly detour?: Detour }>({}));

@@ -1,4 +1,4 @@
-/** A detour shows what an act means for users, so theirs follow the calls, and it brings some if the slide has none. */
+/** A detour shows what an act means for users, so theirs follow the calls, and it brings some if the stop has none. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import { usersPortOf } from '../../../model/apps/users-port.ts';
@@ -20,7 +20,7 @@ export async function bringUsers(session: Session): Promise<void> {
   const specs = mirror.users.some(({ isAsking }) => isAsking) ? usersWithoutCalls(mirror) : newUsers(mirror);
   if (specs.length === 0) return;
   await sendWithCalls(session, specs);
-  // In the middle of a slide the question is about this very moment, so no time may pass.
+  // In the middle of a stop the question is about this very moment, so no time may pass.
   const isMidway = lessonStore(session).getState().phase === 'playing';
   await call(session, 'run', 'pass', mirror.now + (isMidway ? 0 : FIRST_ANSWERS_MS));
 }

@@ -1,4 +1,4 @@
-/** A detour is free play in a branch that leaves a slide. The lesson is held meanwhile, and goes on as if it had never been. */
+/** A detour is free play in a branch that leaves a stop. The lesson is held meanwhile, and goes on as if it had never been. */
 
 import { Queue } from '../../../client/queue.ts';
 import type { DetourStart } from '../../../model/protocol/detour.ts';
@@ -19,7 +19,7 @@ import { type LessonPlace, lessonStore } from './store.ts';
 /** Leaving and returning take turns. They have a queue of their own, because the lesson ignores presses meanwhile. */
 const queueOf = perSession(() => new Queue());
 
-/** Leaves the slide, whose picture stays if it has one. It does nothing without a lesson, or during a detour. */
+/** Leaves the stop, whose picture stays if it has one. It does nothing without a lesson, or during a detour. */
 export const beginDetour = (session: Session): Promise<void> =>
   queueOf(session).add(async () => {
     const { lesson, isHeld, auto, beat } = await when(lessonStore(session), ({ isBusy }) => !isBusy);
@@ -50,7 +50,7 @@ function branchOff({ source }: Session): Promise<DetourStart> {
   });
 }
 
-/** Returns to the slide as it was left. It does nothing outside a detour. */
+/** Returns to the stop as it was left. It does nothing outside a detour. */
 export const endDetour = (session: Session): Promise<void> =>
   queueOf(session).add(async () => {
     const { detour } = detourStore(session).getState();
@@ -62,7 +62,7 @@ export const endDetour = (session: Session): Promise<void> =>
     noteReaderPause(session, detour.wasPaused);
   });
 
-/** Goes on with a detour after a reload. Only its own branch was saved, so the lesson forgets what came after the slide. */
+/** Goes on with a detour after a reload. Only its own branch was saved, so the lesson forgets what came after the stop. */
 export function restoreDetour(session: Session, detour: Detour, { index, phase }: LessonPlace): void {
   const { auto, beat, start } = detour;
   holdLesson(session);

@@ -3,7 +3,7 @@ import type { Draft, DraftedStop } from '../../../lessons/format/calls.ts';
 import { type Lesson, MARKING_RULES, type Stop, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
 import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import type { Step } from '../../../model/steps/steps.ts';
-import { slideOf } from './recorded-stop.ts';
+import { recordedStop } from './recorded-stop.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 
@@ -43,21 +43,21 @@ export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
   );
 }
 
-/** The stops that a slide needs, and the slide itself as far as it had come at that time. */
+/** The earlier stops that a stop needs, and the stop itself as far as it had come at that time. */
 export function leadInOf(lesson: Lesson, { index, phase, visits }: LessonPlace, at: number): Lesson {
   const stops = lesson.stops.map(
     (stop, i): Stop => ({ ...stop, view: viewAt(lesson, i), show: shownAt(lesson, i) ?? ['all'] }),
   );
-  const slide = stops[index] as Stop;
-  const { name, view, show, choices, prepare, intro } = slide;
-  const opening: Stop = { name, view, show, choices, prepare, let: slide.let, intro };
+  const last = stops[index] as Stop;
+  const { name, view, show, choices, prepare, intro } = last;
+  const opening: Stop = { name, view, show, choices, prepare, let: last.let, intro };
   const endsAfterSeconds = Math.round(at - (visits[index]?.stopRun?.since ?? at)) / 1000;
-  const shown = { before: opening, playing: { ...opening, do: slide.do, endsAfterSeconds }, reached: slide }[phase];
+  const shown = { before: opening, playing: { ...opening, do: last.do, endsAfterSeconds }, reached: last }[phase];
   const { title, vary, files } = lesson;
   return { lesson: 2, title, vary, files, stops: [...stops.slice(firstNeededFor(lesson, index), index), shown] };
 }
 
-/** A detour becomes a lesson of its own, because what it has done to the cluster would make later slides false. */
+/** A detour becomes a lesson of its own, because what it has done to the cluster would make later stops false. */
 export function textOfDetour(leadIn: Lesson, draft: Draft, title: string, layers: string): string {
   const stops = draft.stops
     .map(withSentences)
@@ -100,9 +100,9 @@ function withSentences(drafted: DraftedStop, index: number, all: readonly Drafte
     intro,
     say,
     mark,
-  } = slideOf(drafted, all.slice(0, index));
+  } = recordedStop(drafted, all.slice(0, index));
   return {
-    name: plain(name ?? TEXT.made.step(index + 1), NAME_LENGTH),
+    name: plain(name ?? TEXT.made.stop(index + 1), NAME_LENGTH),
     view,
     choices: view === 'idea/cluster' ? { cards: 'own' } : undefined,
     prepare: drafted.prepare,

@@ -56,7 +56,7 @@ it('says why a task that waits for a number of pods stays open', async () => {
   expect(await reader.type(scale(7))).toMatchObject({ opening: [{ what: 'wanted' }], isInherited: false });
 });
 
-it('remembers an outage that is over, until the step is started again', async () => {
+it('remembers an outage that is over, until the stop is started again', async () => {
   await reader.open(lessonOf({ say: 'The site stayed open.', assumes: { say: ['requests'] } }));
   await reader.type(scale(0));
   await reader.type(scale(3), 20);

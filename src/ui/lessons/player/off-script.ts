@@ -75,7 +75,7 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
-/** Keeps comparing for as long as a step is shown. */
+/** Keeps comparing for as long as a stop is shown. */
 export function useComparing(): void {
   const session = useSession();
   const place = useLesson((state) => (state.isBusy ? undefined : placeOf(state)));

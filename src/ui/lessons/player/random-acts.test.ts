@@ -100,7 +100,7 @@ it.each(paths)('%s says nothing false, and always has a way on', { timeout: 600_
   const faults: string[] = [];
   let done: Step[] = [];
   const fault = (what: string): void =>
-    void faults.push(`step ${reader.state.index + 1}: ${what} ${JSON.stringify(done)}`);
+    void faults.push(`stop ${reader.state.index + 1}: ${what} ${JSON.stringify(done)}`);
   const isStuck = (): boolean => reader.state.problems.length > 0 || reader.state.phase !== 'reached';
   const expectCalm = ({ opening, ending }: OffScript): void => {
     if (opening.length + ending.length > 0) fault(`needless notice: ${sentencesOn([...opening, ...ending])}`);
@@ -113,7 +113,7 @@ it.each(paths)('%s says nothing false, and always has a way on', { timeout: 600_
     const opening = trueClaimsIn(textOf('opening'));
     if (isWorkedOn(stop)) await reader.type('kubectl get namespaces; kubectl create configmap my-own', 10);
     expectCalm(await reader.finish());
-    expect(isStuck(), `step ${i + 1}: ${reader.state.problems}`).toBe(false);
+    expect(isStuck(), `stop ${i + 1}: ${reader.state.problems}`).toBe(false);
     claims.push({ opening, ending: trueClaimsIn(textOf('ending')) });
     if (isWorkedOn(stop)) expectCalm(await reader.type('kubectl get namespaces', 15));
   }

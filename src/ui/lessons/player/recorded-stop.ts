@@ -36,7 +36,7 @@ const ASIDES: readonly BeatFact['say'][] = ['only-retries', 'again', 'rules-writ
 const LONG_WAIT_MS = 20_000;
 
 /** Without a view, the stop keeps that of the one before. */
-export function slideOf(
+export function recordedStop(
   stop: DraftedStop,
   earlier: readonly DraftedStop[],
 ): Partial<Pick<Stop, 'name' | 'view' | 'intro' | 'say' | 'mark'>> {

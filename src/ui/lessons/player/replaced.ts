@@ -1,4 +1,4 @@
-/** Tells the reader what of their own work a step's preparation has taken away, and why. */
+/** Tells the reader what of their own work a stop's preparation has taken away, and why. */
 
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { isAbout } from '../../../lessons/format/references.ts';

@@ -10,7 +10,7 @@ import { openView, type View } from '../../session/view.ts';
 import { evidenceOf, type LessonState, lessonStore, sentenceOf, stopOf } from './store.ts';
 import { isAside } from './telling.ts';
 
-/** Takes the place of a slide's picture that cannot show a detour. It has fewer parts than the map, so they are larger. */
+/** Takes the place of a stop's picture that cannot show a detour. It has fewer parts than the map, so they are larger. */
 export const PLAIN_CLUSTER = {
   address: 'idea/cluster',
   only: ['users', 'services', 'etcd', 'controller-manager', 'scheduler', 'workers', 'kubelet', 'containerd'],
@@ -66,18 +66,18 @@ function directDetour(session: Session): void {
   if (address === 'architecture') session.view.setState({ choices: { ...choices, switches: 'on' } });
 }
 
-/** Whether a detour still shows the picture of its slide. */
+/** Whether a detour still shows the picture of its stop. */
 export const keepsPicture = (session: Session): boolean =>
-  isPictureOfSlide(lessonStore(session).getState(), session.view.getState().address);
+  isPictureOfStop(lessonStore(session).getState(), session.view.getState().address);
 
-/** Whether a detour shows the picture of its slide or the plain cluster, and not the map or a close-up. */
+/** Whether a detour shows the picture of its stop or the plain cluster, and not the map or a close-up. */
 export const showsPicture = (session: Session): boolean =>
   isPictureOfDetour(lessonStore(session).getState(), session.view.getState().address);
 
 export const isPictureOfDetour = (state: LessonState, address: string): boolean =>
-  isPictureOfSlide(state, address) || (state.isHeld === true && address === PLAIN_CLUSTER.address);
+  isPictureOfStop(state, address) || (state.isHeld === true && address === PLAIN_CLUSTER.address);
 
-export function isPictureOfSlide(state: LessonState, address: string): boolean {
+export function isPictureOfStop(state: LessonState, address: string): boolean {
   const stop = stopOf(state);
   // A stop with a control draws another cluster than its own.
   const hasOwn = stop !== undefined && hasPicture(stop) && stop.control === undefined;
@@ -97,7 +97,7 @@ export function viewOf(now: LessonState): string | undefined {
   return lesson && viewOfStop(lesson, index, visits[index]?.names, evidenceOf(now)?.view);
 }
 
-/** Leaves out the objects that the present stop is not about, in Learn and on a slide. */
+/** Leaves out the objects that the present stop is not about, in Learn and in Present mode. */
 export function narrowingOf(session: Session): View['narrow'] {
   const { lesson, index, visits } = lessonStore(session).getState();
   return lesson && narrowingAt(lesson, index, visits[index]);

@@ -31,7 +31,7 @@ const ASIDES = ['parts-ended', 'parts-started', 'cut-off', 'only-retries', 'requ
 const isPutToRoom = (session: Session): boolean =>
   stopOf(lessonStore(session).getState())?.question !== undefined && session.view.getState().presenting;
 
-/** Whether the present slide passes over this step. */
+/** Whether the present stop passes over this step. */
 export const isAside = (session: Session, { fact }: Beat): boolean => isPutToRoom(session) && ASIDES.includes(fact.say);
 
 /** The picture of an idea shows neither a Lease nor how a fault is ended. */

@@ -22,7 +22,7 @@ export class Reader {
     return stopOf(this.state) as Stop;
   }
 
-  /** Starts a step in a new cluster. */
+  /** Starts a stop in a new cluster. */
   async open(lesson: Lesson, index = 0, seed = 1): Promise<OffScript> {
     await openLesson(this.session, lesson, { seed, auto: 'nothing', saysOnStage: false });
     if (index > 0) await goTo(this.session, index);
@@ -56,7 +56,7 @@ export class Reader {
     await call(this.session, 'lessons', 'solve', { stopData, since: this.session.mirror.now, marks: [] });
   }
 
-  /** Does the step as its solution says. A goal stays open if that does not meet it. */
+  /** Does the stop as its solution says. A goal stays open if that does not meet it. */
   async finish(): Promise<OffScript> {
     const { tasks, goal } = this.stop;
     if (tasks) await solveTask(this.session, tasks.length - 1);

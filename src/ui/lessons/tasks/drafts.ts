@@ -4,7 +4,7 @@ import { perSession } from '../../session/per-session.ts';
 
 /** What the editor knows about a file, for the task's feedback. */
 export interface Draft {
-  /** It has changed since the step began or it was last applied, and the cluster has something else. */
+  /** It has changed since the stop began or it was last applied, and the cluster has something else. */
   readonly isUnapplied?: boolean;
   /** The command that was the reader's latest when the file last changed. */
   readonly editedAfter?: string;

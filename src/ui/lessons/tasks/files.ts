@@ -61,7 +61,7 @@ export function takeFiles(session: Session, reported: readonly EditedFile[]): vo
     filesStore(session).setState({ files });
 }
 
-/** For another step, or the same one from its start. */
+/** For another stop, or the same one from its start. */
 export function forgetFiles(session: Session): void {
   const saving = savingOf(session);
   clearTimeout(saving.timer);

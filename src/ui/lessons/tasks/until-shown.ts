@@ -26,25 +26,25 @@ export function holdTicks(session: Session): () => void {
 }
 
 /**
- * Waits until the picture has caught up, and after a step's last task until the customers have had time to recover.
- * False if the reader has left or restarted the step. `onSlow` hears that the wait is long enough to be noticed.
+ * Waits until the picture has caught up, and after a stop's last task until the customers have had time to recover.
+ * False if the reader has left or restarted the stop. `onSlow` hears that the wait is long enough to be noticed.
  */
 export async function untilShown(session: Session, isLast: boolean, onSlow?: () => void): Promise<boolean> {
   const picture = pictureOf(session);
   if (!picture.isBehind && !(isLast && mainUsers(session.mirror.users)?.isAsking)) return true;
   const store = lessonStore(session);
   const begun = store.getState();
-  let isSameStep = true;
+  let isSameStop = true;
   const stop = store.subscribe(({ isBusy, index, lesson }) => {
-    if (isBusy || index !== begun.index || lesson !== begun.lesson) isSameStep = false;
+    if (isBusy || index !== begun.index || lesson !== begun.lesson) isSameStop = false;
   });
   for (let look = 0; look < MOST_LOOKS; look++) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
     // What a prediction is about may be over in a few seconds.
     const isRecovering = isLast && !stopOf(begun)?.question && areCustomersFailing(session.mirror);
-    if (!isSameStep || !(picture.isBehind || isRecovering)) break;
+    if (!isSameStop || !(picture.isBehind || isRecovering)) break;
     onSlow?.();
   }
   stop();
-  return isSameStep;
+  return isSameStop;
 }

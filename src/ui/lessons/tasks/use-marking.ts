@@ -47,7 +47,7 @@ export function useMarking(isHeld = false, looksAhead = false): void {
     if (visit === undefined) return;
     const { speed } = session.playback.getState();
     session.source.speed(stopOf(lessonStore(session).getState())?.speed ?? 1);
-    // A step that the reader has come back to stands still, or the later steps would be replayed.
+    // A stop that the reader has come back to stands still, or the later stops would be replayed.
     if (!isPast(session.playback.getState())) session.source.play();
     const pauseAfter = (tookMs: number): number => Math.max(MARK_EVERY_MS, Math.min(tookMs, 400) / SHARE_OF_TIME);
     const stop = repeat(() => mark(session, undefined, looksAhead), pauseAfter);

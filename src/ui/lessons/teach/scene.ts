@@ -22,7 +22,7 @@ export interface Asked {
 /** What a stage shows besides its run. */
 export interface TeachersScreen {
   readonly title?: string;
-  /** The teacher has left the slides to try something out. */
+  /** The teacher has left the lesson to try something out. */
   readonly isDetour?: boolean;
   readonly direction: Direction;
   readonly selection: Selection | null;

@@ -7,8 +7,8 @@ export interface Wall {
   readonly tool?: 'spotlight' | 'pen';
   /** The part in the spotlight. */
   readonly spot?: string;
-  /** How many pages of a slide have been turned. It counts only while that slide is shown. */
-  readonly turned?: { readonly slide: string; readonly pages: number };
+  /** How many pages of a stop have been turned. It counts only while that stop is shown. */
+  readonly turned?: { readonly shown: string; readonly pages: number };
   /** The rest of the stop is being skipped. */
   readonly isSkipping?: boolean;
   /** By question: hands that were counted for each answer. */

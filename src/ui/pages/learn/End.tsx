@@ -69,7 +69,7 @@ function Applause({ place }: { readonly place: string | undefined }) {
   );
 }
 
-/** A lesson that does not say what was learned ends with the conclusions of its steps. */
+/** A lesson that does not say what was learned ends with the conclusions of its stops. */
 function Recap({ state }: { readonly state: LessonState }) {
   return (
     <div className="recap">

@@ -19,9 +19,9 @@ import { TEXT } from './exam-text.ts';
 import card from './stop/card.module.css';
 import { Frame } from './stop/Frame.tsx';
 import layout from './stop/frame.module.css';
-import { StepPicture } from './stop/StopPicture.tsx';
+import { StopPicture } from './stop/StopPicture.tsx';
 import { Terminal } from './stop/Tools.tsx';
-import { TEXT as STEP } from './stop/text.ts';
+import { TEXT as STOP } from './stop/text.ts';
 import tools from './stop/tools.module.css';
 import { STACKED } from './stop/use-tools.ts';
 
@@ -72,15 +72,15 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
           </div>
         </div>
       }
-      picture={marks !== undefined && <StepPicture isWhole />}
+      picture={marks !== undefined && <StopPicture isWhole />}
       turn={!isDocked ? undefined : marks && tab === 'picture' ? 'picture' : 'tool'}
       below={
         isDocked &&
         (marks ? (
           <div className={`${tools.tools} ${tools.docked}`} data-tab={tab}>
             <Tabs<(typeof RESULT_TABS)[number]>
-              label={STEP.panels.label}
-              tabs={RESULT_TABS.map((id) => ({ id, label: STEP.panels[id] }))}
+              label={STOP.panels.label}
+              tabs={RESULT_TABS.map((id) => ({ id, label: STOP.panels[id] }))}
               selected={tab}
               onSelect={setTab}
               areBelow

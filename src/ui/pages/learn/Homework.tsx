@@ -17,7 +17,7 @@ import { createSession } from '../../session/create-session.ts';
 import { closeLesson } from '../../session/guide.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { HomeworkButtons, HomeworkHeader } from './HomeworkBars.tsx';
-import { Step } from './stop/CurrentStop.tsx';
+import { CurrentStop } from './stop/CurrentStop.tsx';
 import { Spoken } from './stop/Spoken.tsx';
 import { TEXT } from './text.ts';
 
@@ -60,20 +60,20 @@ function Opened() {
   return (
     <ExplainsTerms value={false}>
       <BelowOpenTask value={WhatIsMissing}>
-        <HomeworkStep lesson={lesson} />
+        <HomeworkStop lesson={lesson} />
       </BelowOpenTask>
       <Spoken isOver={false} />
     </ExplainsTerms>
   );
 }
 
-function HomeworkStep({ lesson }: { readonly lesson: Lesson }) {
+function HomeworkStop({ lesson }: { readonly lesson: Lesson }) {
   const stop = useLesson(stopOf);
   const index = useLesson((state) => state.preparing ?? state.index);
   const { goalMet, tasksDone, answered } = HOMEWORK.work;
   const ending = stop?.goal ? goalMet : stop?.tasks ? tasksDone : stop?.question && answered;
   return (
-    <Step
+    <CurrentStop
       lesson={lesson}
       heading={numberedHeadingAt(lesson, index)}
       header={<HomeworkHeader lesson={lesson} />}

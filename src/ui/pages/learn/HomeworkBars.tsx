@@ -21,7 +21,7 @@ import {
   revisit,
   standingOf,
   startAnew,
-  startStepAnew,
+  startStopAnew,
   workNow,
   workStore,
 } from '../../lessons/hand-in/work.ts';
@@ -44,7 +44,7 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   const { homework, isPackage, keeping, whole } = useStore(workStore(session));
   const count = useLesson(({ index }) => Math.max(index + 1, whole?.stops.length ?? 0));
   const shareOf = useShares(lesson);
-  const [asking, setAsking] = useState<'step' | 'all' | 'copy'>();
+  const [asking, setAsking] = useState<'stop' | 'all' | 'copy'>();
   const stop = useLesson(stopOf);
   const backup = homework && !isPackage ? homeworkBackup(session, homework) : undefined;
   const hasWork = lesson.stops.some((one, i) => isWorkedOn(one) && shareOf(i) > 0);
@@ -74,7 +74,7 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
         </StorageWarning>
       )}
       {stop && isWorkedOn(stop) && (
-        <button type="button" className={styles.link} onClick={() => setAsking('step')}>
+        <button type="button" className={styles.link} onClick={() => setAsking('stop')}>
           {TEXT.work.again}
         </button>
       )}
@@ -85,14 +85,14 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
       )}
       {backup && hasWork && <DeletionNotice backup={backup} />}
       {backup && asking === 'copy' && <BackupDialog backup={backup} onClose={() => setAsking(undefined)} />}
-      {asking === 'step' && (
+      {asking === 'stop' && (
         <Confirmation
-          title={TEXT.work.stepAgainTitle}
+          title={TEXT.work.stopAgainTitle}
           yes={TEXT.work.again}
-          onYes={() => void startStepAnew(session)}
+          onYes={() => void startStopAnew(session)}
           onClose={() => setAsking(undefined)}
         >
-          {TEXT.work.stepAgainAbout}
+          {TEXT.work.stopAgainAbout}
         </Confirmation>
       )}
       {asking === 'all' && (
@@ -109,8 +109,8 @@ export function HomeworkHeader({ lesson }: { readonly lesson: Lesson }) {
   );
 }
 
-/** How much of a step is done, as far as the page can know. An answer counts whether it is right or not, and an unchecked task half. */
-function useShares(lesson: Lesson): (step: number) => number {
+/** How much of a stop is done, as far as the page can know. An answer counts whether it is right or not, and an unchecked task half. */
+function useShares(lesson: Lesson): (index: number) => number {
   const session = useSession();
   const state = useLesson((all) => all);
   const [work, setWork] = useState<HandIn>();
@@ -121,10 +121,10 @@ function useShares(lesson: Lesson): (step: number) => number {
     [session, visits.length, answers, isBusy],
   );
   const open = work ? openItemsOf(lesson, work, standingOf(state, workStore(session).getState()).done) : [];
-  return (step) => {
-    const countOf = (items: readonly Item[]): number => items.filter(({ stop }) => stop === step).length;
+  return (index) => {
+    const countOf = (items: readonly Item[]): number => items.filter(({ stop }) => stop === index).length;
     const lacking = countOf(open) - countOf(open.filter(({ why }) => why === 'unchecked')) / 2;
-    return step < (work?.stops.length ?? 0) ? 1 - lacking / Math.max(1, countOf(itemsOf(lesson))) : 0;
+    return index < (work?.stops.length ?? 0) ? 1 - lacking / Math.max(1, countOf(itemsOf(lesson))) : 0;
   };
 }
 
@@ -165,7 +165,7 @@ export function HomeworkButtons() {
     item.stop === state.index ? item.points : [],
   );
   const worth = points.reduce((sum, one) => sum + one, 0);
-  // A step that cannot be prepared must leave the cluster as it is, so that the student can still make up for it.
+  // A stop that cannot be prepared must leave the cluster as it is, so that the student can still make up for it.
   const goOn = async (): Promise<void> => {
     saveFiles(session);
     keepGoal(session);

@@ -28,7 +28,7 @@ import { Groundwork } from './Groundwork.tsx';
 import { noteProgress, unsolvedIn } from './progress/solved.ts';
 import { resume, versionToStart } from './resume.ts';
 import { Score } from './stars/Score.tsx';
-import { Step } from './stop/CurrentStop.tsx';
+import { CurrentStop } from './stop/CurrentStop.tsx';
 import { BackToLearn, Title } from './stop/Frame.tsx';
 import { Progress } from './stop/Progress.tsx';
 import { Spoken } from './stop/Spoken.tsx';
@@ -143,7 +143,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
           <ExamPage exam={exam} catalogue={data.catalogue} onAgain={again} />
         </Boundary>
       ) : (
-        <Step
+        <CurrentStop
           lesson={lesson}
           header={
             <>

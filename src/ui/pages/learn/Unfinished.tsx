@@ -16,7 +16,7 @@ interface UnfinishedProps {
   onChoose(index: number): void;
 }
 
-/** The end of a lesson in which steps were skipped. */
+/** The end of a lesson in which stops were skipped. */
 export function Unfinished({
   data,
   lesson: { title, stops, commands },

@@ -9,7 +9,7 @@ import { markOwnFrom } from '../../session/authorship.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { progress } from './progress/progress.ts';
-import { forgetSteps } from './progress/solved.ts';
+import { forgetStops } from './progress/solved.ts';
 
 /** The lesson of the course that a page is about, and the stop that its address names. */
 interface Asked {
@@ -57,6 +57,6 @@ export async function versionToStart({ id, lesson, index }: Asked): Promise<Less
   const text = textOfProgress(await releasedTextsOf(id), revision);
   if (text === undefined || text.lesson.revision === lesson.revision) return { lesson };
   if (index > 0 && index === stop) return versionOfText(text);
-  forgetSteps(id, lesson);
+  forgetStops(id, lesson);
   return { lesson };
 }

@@ -78,8 +78,8 @@ function bodyOf(data: PageData): ReactNode {
   if (lesson === undefined) return <Home catalogue={catalogue} />;
   return (
     <>
-      {/* A link to the first step shows this instead of the cover, until the script has run. */}
-      <p id="1" className="starting first-step">
+      {/* A link to the first stop shows this instead of the cover, until the script has run. */}
+      <p id="1" className="starting first-stop">
         {TEXT.starting}
       </p>
       <Cover data={data} lesson={lesson} />

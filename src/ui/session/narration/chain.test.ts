@@ -54,7 +54,7 @@ it('has only the steps that a stop has told, once it tells no more', () => {
   expect(shown()).toBe(2);
 });
 
-it('gives no number to a step that a slide has passed over', () => {
+it('gives no number to a step that a stop has passed over', () => {
   tell(1, 2);
   direct(session, { stop: { ...STOP, passesOver: ({ actor }) => actor === 'scheduler' } });
   expect(

@@ -34,7 +34,7 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const wanted = (step: UseStep): number => (isCpu ? step.wantedMillis : step.memoryBytes);
   const limitAt = (step: UseStep): number => (isCpu ? step.cpuLimit : step.memoryLimit);
   const shown = steps.filter((_, i) => (steps[i + 1]?.at ?? now) > now - WINDOW_MS);
-  // Earlier steps count too, so that a limit can always be dragged back to where it was.
+  // Earlier stops count too, so that a limit can always be dragged back to where it was.
   const need = Math.max(0, ...steps.map(wanted));
   const allowed = Math.max(charted.limit, ...steps.map(limitAt));
   // A limit above what is wanted needs no room to rise, so the scale stays when it is dragged to the top.

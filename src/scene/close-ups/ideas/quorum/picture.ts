@@ -39,7 +39,7 @@ function draw(sheet: Sheet): void {
   const { members, sides, voters, needed } = group;
   const { left, room, top } = rowOf(sheet, group);
   addQuestion(sheet, TEXT.question);
-  // A slide has no question that would say what these are.
+  // A presented stop has no question that would say what these are.
   if (isFar(sheet.focus) && room > 200)
     sheet.add(
       'name',

@@ -13,7 +13,7 @@ import { captioned, HUGE, named, TITLE, text } from '../../../kit/sheet/type.ts'
 import { layoutOf } from './layout.ts';
 import { TEXT } from './text.ts';
 
-/** The choice `ports: hidden` is for a slide about names and addresses. */
+/** The choice `ports: hidden` is for a stop about names and addresses. */
 export const hidesPorts = (sheet: Sheet): boolean => sheet.choice('ports') === 'hidden';
 
 export function addAbsentService(sheet: Sheet): void {

@@ -90,7 +90,7 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
     );
 }
 
-/** On a slide, the place of the controls is free for pods that still run, but have left the Service. */
+/** On the wall, the place of the controls is free for pods that still run, but have left the Service. */
 function addReleased(sheet: Sheet, { service, rows }: RuleTable): void {
   const app = sheet.apps.of(keyIn(service));
   if (app === undefined || sheet.isNarrow || !isFar(sheet.focus)) return;

@@ -132,8 +132,8 @@ function actionsOnObjects(session: Session, words: readonly string[]): Entry[] {
     });
 }
 
-/** A slide's headline speaks of its own picture, so another one is shown in a detour. */
-async function outsideSlide(session: Session, open: () => void): Promise<void> {
+/** A stop's headline speaks of its own picture, so another one is shown in a detour. */
+async function outsideStop(session: Session, open: () => void): Promise<void> {
   if (session.view.getState().presenting) {
     const { beginDetour } = await import('../../../lessons/player/detour.ts');
     await beginDetour(session);
@@ -159,7 +159,7 @@ function closeUps(session: Session): Entry[] {
       label: QUESTIONS.operator,
       run: () => void import('../../../features/pictures/own-operator.ts').then((own) => own.openOperator(session)),
     },
-  ].map((entry) => ({ ...entry, group: 'closeUps', run: () => void outsideSlide(session, entry.run) }));
+  ].map((entry) => ({ ...entry, group: 'closeUps', run: () => void outsideStop(session, entry.run) }));
 }
 
 const courses = (): Entry[] =>

@@ -1,4 +1,4 @@
-/** The top of a slide: its sentence, and below that the task, the command or the right answer. */
+/** The top of a stop: its sentence, and below that the task, the command or the right answer. */
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -25,22 +25,22 @@ import { changeIn, isBrief, withoutEcho } from './output.ts';
 import { Rows } from './Pages.tsx';
 import { awaitedOf, Sentence } from './Sentence.tsx';
 import { isTimed, Stopwatch } from './Stopwatch.tsx';
-import type { Slide } from './shown-stop.ts';
+import type { ShownStop } from './shown-stop.ts';
 import styles from './stop.module.css';
 
 /** In an author's sentence, a name such as "shop" may be an everyday word. */
 const NO_OBJECTS: readonly string[] = [];
 
-export function Head({ slide }: { readonly slide: Slide }) {
-  const { stop, page, rows } = slide;
+export function Head({ current }: { readonly current: ShownStop }) {
+  const { stop, page, rows } = current;
   const state = useLesson((all) => all);
   const said = useStepSaid();
-  const [lead, rest] = wordsOf(said, slide, state);
+  const [lead, rest] = wordsOf(said, current, state);
   const session = useSession();
   const isWaiting = said.voice === 'wait' && page !== 'output';
   useEffect(() => (isWaiting ? () => endWait(session) : undefined), [session, isWaiting]);
   const task = isAsking(state) ? undefined : stop?.tasks?.[openTaskOf(state)];
-  const answers = state.phase === 'reached' && slide.place === 0 ? (stop?.question?.answers ?? []) : [];
+  const answers = state.phase === 'reached' && current.place === 0 ? (stop?.question?.answers ?? []) : [];
   const right = answers.findIndex((answer) => answer.right);
   // While a stop plays, only its beginning has been printed.
   const isWhole = isBrief(rows) && state.phase !== 'playing';
@@ -108,7 +108,7 @@ export function ComingHead({ stop: { name, intro, bullets } }: { readonly stop: 
 
 type Words = readonly [lead: string | undefined, rest?: string];
 
-function wordsOf(said: Said, { stop, rows, page }: Slide, { phase, visits, index }: LessonState): Words {
+function wordsOf(said: Said, { stop, rows, page }: ShownStop, { phase, visits, index }: LessonState): Words {
   if (!('beat' in said)) {
     if (stop === undefined) return [''];
     const isBegun = stop.tasks !== undefined && phase === 'before' && rows.length > 0;

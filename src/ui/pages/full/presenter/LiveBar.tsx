@@ -38,13 +38,13 @@ import { isInCloseUp, leave, TOOLS, toggleTerminal } from './tools.ts';
 /** The foot of a detour or a demo: what can be done to the cluster, and the way back. */
 export function LiveBar(): ReactNode {
   const session = useSession();
-  const slide = useLesson(({ lesson, index }) => lesson && index + 1);
+  const place = useLesson(({ lesson, index }) => lesson && index + 1);
   const isCloseUp = useView(() => isInCloseUp(session));
   useLayoutEffect(() => limitLayers(session), [session]);
   return (
     // A menu of the bar takes the place of the one beside the selection.
     <nav className={styles.bar} aria-label={TEXT.tools} onClickCapture={() => dismissMenu(session)}>
-      {slide !== undefined && <b>{TEXT.labels.whatIf}</b>}
+      {place !== undefined && <b>{TEXT.labels.whatIf}</b>}
       <Clock />
       <div className={styles.choices}>
         <Menu label={TEXT.labels.break} items={breakItems} />
@@ -56,15 +56,15 @@ export function LiveBar(): ReactNode {
           onClick={() => toggleTerminal(session)}
         />
         <Menu label={TEXT.moreTools} items={toolItems} />
-        {slide === undefined && <ClassButton />}
+        {place === undefined && <ClassButton />}
       </div>
       {isCloseUp ? (
         <Button look="plain" onClick={() => leaveView(session)}>
           {TEXT.withKey(TEXT.labels.previous, 'Esc')}
         </Button>
       ) : (
-        <Button look="plain" onClick={() => (slide === undefined ? leave(session) : endDetour(session))}>
-          {slide === undefined ? TEXT.withKey(TEXT.labels.leave, 'Esc') : TEXT.returnTo(slide)}
+        <Button look="plain" onClick={() => (place === undefined ? leave(session) : endDetour(session))}>
+          {place === undefined ? TEXT.withKey(TEXT.labels.leave, 'Esc') : TEXT.returnTo(place)}
         </Button>
       )}
     </nav>
@@ -81,7 +81,7 @@ function Menu({ label, items }: { readonly label: string; items(session: Session
   );
 }
 
-/** The cluster's time since the slide was left, and the step of the story. */
+/** The cluster's time since the stop was left, and the step of the story. */
 function Clock(): ReactNode {
   const session = useSession();
   const now = useNow(500);

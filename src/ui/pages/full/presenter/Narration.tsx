@@ -24,7 +24,7 @@ import { isTerminalDone, useStrip } from './strip.ts';
 /** During an outage components restart again and again, which would sound like a recovery. */
 const isRestart = ({ fact }: Beat): boolean => ['parts-started', 'parts-ended', 'again'].includes(fact.say);
 
-/** The headline without a slide. */
+/** The headline outside a lesson. */
 export function Narration(): ReactNode {
   const address = useView((state) => state.address);
   const isKept = useLesson((state) => isPictureOfDetour(state, address));
@@ -34,7 +34,7 @@ export function Narration(): ReactNode {
     session.story,
     (state) => state.told?.isShown === true && state.told.story === passed && !hasNextBeat(state),
   );
-  // A slide's picture would explain its own idea again, instead of the student's question.
+  // A stop's picture would explain its own idea again, instead of the student's question.
   const said = useSaid({
     hasDiagnosis: true,
     isNeverBlank: true,

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { goToSlide } from './moves.ts';
+import { goToStop } from './moves.ts';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
 
@@ -15,7 +15,7 @@ export function Overview() {
   const close = (): void => session.view.setState({ dialog: null });
   const choose = (place: number): void => {
     close();
-    void goToSlide(session, place);
+    void goToStop(session, place);
   };
   return (
     <Dialog title={TEXT.overview} closeLabel={TEXT.lessons.close} className={styles.overview} onClose={close}>

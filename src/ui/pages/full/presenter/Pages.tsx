@@ -1,4 +1,4 @@
-/** The pages of a slide that take the picture's place. */
+/** The pages of a stop that take the picture's place. */
 import { createElement } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
@@ -15,7 +15,7 @@ import { wallStore } from '../../../lessons/teach/wall.ts';
 import { useSession } from '../../../session/context.ts';
 import { Fitted } from './Fitted.tsx';
 import type { Row } from './output.ts';
-import type { Slide } from './shown-stop.ts';
+import type { ShownStop } from './shown-stop.ts';
 import styles from './stop.module.css';
 import { TEXT } from './text.ts';
 
@@ -36,7 +36,7 @@ export function Rows({ rows }: { readonly rows: readonly Row[] }) {
 }
 
 /** The output of commands, or a stop's example. */
-export function Listing({ slide: { page, rows, example } }: { readonly slide: Slide }) {
+export function Listing({ current: { page, rows, example } }: { readonly current: ShownStop }) {
   const shown = page === 'example' ? example : rows;
   return (
     <Fitted className={styles.listing} most={1.6} content={JSON.stringify(shown)}>

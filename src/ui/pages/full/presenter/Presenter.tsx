@@ -28,8 +28,8 @@ import { Overview } from './Overview.tsx';
 import { Bullets, Listing, ShowOfHands } from './Pages.tsx';
 import { Pen } from './Pen.tsx';
 import styles from './Presenter.module.css';
-import { SlideStage } from './StopStage.tsx';
-import { type Slide, slideNow } from './shown-stop.ts';
+import { StopStage } from './StopStage.tsx';
+import { type ShownStop, shownStop } from './shown-stop.ts';
 import { TerminalStrip } from './TerminalStrip.tsx';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
@@ -51,12 +51,12 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const lesson = useStore(lessonStore(session));
   // A room's network may fail in the middle of a lecture.
   useEffect(() => void keepWholeCopy(), []);
-  const slide = useSlide();
-  const { stop, hasNothingToTell } = slide;
+  const current = useShownStop();
+  const { stop, hasNothingToTell } = current;
   // While a stop is being prepared, nothing of the one before stays on the wall.
   const coming = lesson.preparing === undefined ? undefined : lesson.lesson?.stops[lesson.preparing];
   const live = isLive(lesson);
-  const page = coming ? undefined : slide.page;
+  const page = coming ? undefined : current.page;
   const showsStops = useView((state) => state.dialog === 'stops');
   const isComparing = useComparison((state) => state.what !== null);
   const isTerminal = useView(({ dockTab }) => dockTab === 'terminal');
@@ -88,7 +88,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
       <h1 className="visually-hidden">{TEXT.title}</h1>
       {coming && <ComingHead stop={coming} />}
       {live && !isComparing && <Narration />}
-      {!(live || coming || isComparing || isAsked || page === 'bullets') && <Head slide={slide} />}
+      {!(live || coming || isComparing || isAsked || page === 'bullets') && <Head current={current} />}
       {hasTerminal && <TerminalStrip />}
       {live && (
         <div className={styles.command}>
@@ -105,9 +105,9 @@ export default function Presenter({ comparison, below, details }: PresenterProps
           ) : (
             <>
               <div className={styles.picture} data-covered={page !== 'picture'}>
-                {experimentNow(session) ? <Experiment /> : <SlideStage stop={stop} />}
+                {experimentNow(session) ? <Experiment /> : <StopStage stop={stop} />}
               </div>
-              {(page === 'output' || page === 'example') && <Listing slide={slide} />}
+              {(page === 'output' || page === 'example') && <Listing current={current} />}
               {stop && page === 'bullets' && <Bullets stop={stop} />}
               {isAsked && <ShowOfHands />}
               <Notices addressProblems={[]} />
@@ -136,13 +136,13 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   );
 }
 
-function useSlide(): Slide {
+function useShownStop(): ShownStop {
   const session = useSession();
   const { mirror } = session;
   usePreferences(({ dockOpen }) => dockOpen);
   useStore(terminalsStore(session), ({ shown }) => shown?.text);
   useMirror('frame', () => mirror.marks.findLast(({ at }) => at <= mirror.now)?.at);
-  return slideNow(session);
+  return shownStop(session);
 }
 
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { controlsOf, type Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
-import { onSlide } from '../../../lessons/guide/on-wall.ts';
+import { onWall } from '../../../lessons/guide/on-wall.ts';
 import { colourStore } from '../../../lessons/player/colours.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
@@ -16,9 +16,9 @@ import { useSelectionMenu } from '../parts/use-selection-menu.tsx';
 import { isLive } from './what-if.ts';
 
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */
-export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
+export function StopStage({ stop }: { readonly stop: Stop | undefined }) {
   const session = useSession();
-  const leftBySlides = useStore(detourStore(session), ({ detour }) => detour?.leftBySlides);
+  const baseline = useStore(detourStore(session), ({ detour }) => detour?.leftBySlides);
   // That picture's buttons would try other requests than the one that the stop sends.
   const sendsRequest = stop?.do !== undefined && !stop.touch && /^idea\/access/.test(stop.view ?? '');
   const isSilent = (useLesson(isAsking) && stop !== undefined) || sendsRequest;
@@ -36,17 +36,17 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
     const ofLive = isKept ? ofKept : ['*'];
     const touch = stop === undefined ? ofLive : controlsOf(isSilent ? undefined : stop);
     session.view.setState({
-      ledBy: leftBySlides ? 'detour' : 'slide',
-      staging: onSlide(touch, {
+      ledBy: baseline ? 'detour' : 'wall',
+      staging: onWall(touch, {
         room: { fit: mayShrink ? 'shrink' : 'crop' },
         secrets: { answer: isSilent },
         playback: isPlaying ? 'stepped' : undefined,
       }),
-      memory: { crop, colours, baseline: leftBySlides },
+      memory: { crop, colours, baseline },
       narrow: stop || keepsPicture(session) ? narrowingOf(session) : undefined,
     });
     return () => session.view.setState({ ledBy: undefined, staging: undefined, memory: undefined, narrow: undefined });
-  }, [session, stop, isSilent, crop, isPlaying, leftBySlides, address, isKept, mayShrink, colours]);
+  }, [session, stop, isSilent, crop, isPlaying, baseline, address, isKept, mayShrink, colours]);
   return (
     <Boundary>
       <ClusterDiagram

@@ -1,4 +1,4 @@
-/** On the slides of both lectures, a detour keeps a picture only if that shows what happens, and keeps every colour. */
+/** At the stops of both lectures, a detour keeps a picture only if that shows what happens, and keeps every colour. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
@@ -24,33 +24,33 @@ import type { Mark, Scene } from '../../../../scene/kit/scene.ts';
 import { GLYPHS } from '../../../../scene/kit/sheet/glyphs.ts';
 import { loadView } from '../../../../scene/views.ts';
 import { textOf } from '../../../../testing/scenes/flaws.ts';
-import { onSlide } from '../../../lessons/guide/on-wall.ts';
+import { onWall } from '../../../lessons/guide/on-wall.ts';
 import { PLAIN_CLUSTER } from '../../../lessons/player/stop-view.ts';
 import { linesOf } from '../../../session/narration/follow-answers.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
 
-interface Slide {
+interface PlayedStop {
   readonly name: string;
   readonly address: string;
   readonly focus: Focus;
   readonly cluster: SimulatedCluster;
 }
 
-/** Each slide that has a picture, as it is at its end. */
-function slidesOf(lesson: Lesson): Slide[] {
+/** Each stop that has a picture, as it is at its end. */
+function stopsOf(lesson: Lesson): PlayedStop[] {
   const cluster = clusterFor(lesson);
-  const slides: Slide[] = [];
+  const played: PlayedStop[] = [];
   const observer: Observer = {
     onStop: (index, { stop, names }) => ({
       onEnd() {
         const address = viewOfStop(lesson, index, names);
         const focus = { only: shownAt(lesson, index), choices: stop.choices };
-        if (address && hasPicture(stop)) slides.push({ name: stop.name, address, focus, cluster: cluster.fork() });
+        if (address && hasPicture(stop)) played.push({ name: stop.name, address, focus, cluster: cluster.fork() });
       },
     }),
   };
   expect(flawsInPlay(lesson, cluster, [observer])).toEqual([]);
-  return slides;
+  return played;
 }
 
 const inject = (fault: Fault): Act => ({ act: 'inject', fault });
@@ -88,7 +88,7 @@ const podsOf = (cluster: SimulatedCluster): Pod[] =>
 interface Outcome {
   readonly pod: Pod;
   readonly isKept: boolean;
-  /** The slide's picture before the action, and after each step. */
+  /** The stop's picture before the action, and after each step. */
   readonly scenes: readonly Scene[];
   readonly hasChanged: boolean;
 }
@@ -102,16 +102,16 @@ function expectHeadline(lines: readonly AnswerLine[]): void {
 }
 
 /** Tells the story step by step. At each step it checks the colours, and the Services on the map. */
-async function ask(slide: Slide, question: Question, place = 0): Promise<Outcome> {
-  const watched = watchCluster(slide.cluster.fork());
+async function ask(stop: PlayedStop, question: Question, place = 0): Promise<Outcome> {
+  const watched = watchCluster(stop.cluster.fork());
   const { cluster, state } = watched;
   const pods = podsOf(cluster);
   const pod = pods[place % pods.length]!;
   const step = QUESTIONS[question](pod);
-  const [picture, map] = await Promise.all([loadView(slide.address), loadView('map')]);
+  const [picture, map] = await Promise.all([loadView(stop.address), loadView('map')]);
   const first = new Apps(state);
   const memory = { colours: first.colours };
-  const focus = { ...slide.focus, staging: onSlide([], { secrets: { before: cluster.now } }), memory };
+  const focus = { ...stop.focus, staging: onWall([], { secrets: { before: cluster.now } }), memory };
   const colours = new Map(pods.map((one) => [keyIn(one), first.ofPod(one)?.colour]));
   const pictureWatch = new PictureWatch();
   const scenes = [answered(picture, watched, focus, DETOUR_ROOM)];
@@ -133,7 +133,7 @@ async function ask(slide: Slide, question: Question, place = 0): Promise<Outcome
     const apps = new Apps(state, undefined, first.colours);
     for (const [key, colour] of colours) if (state.object(key)) expect(apps.of(key)?.colour, key).toBe(colour);
     if (question !== 'deleteSet') continue;
-    const services = answered(map, watched, { staging: onSlide(), memory }, DETOUR_ROOM).boxes.filter(({ id }) =>
+    const services = answered(map, watched, { staging: onWall(), memory }, DETOUR_ROOM).boxes.filter(({ id }) =>
       /^Service\/.*#/.test(id),
     );
     expect(services.map(({ id }) => id)).toEqual([]);
@@ -146,9 +146,9 @@ const has = ({ boxes }: Scene, key: string): boolean =>
 
 const lookOf = ({ boxes }: Scene): string => JSON.stringify(boxes.map(({ marks }) => marks));
 
-async function expectFitting(slide: Slide, question: Question, place: number): Promise<void> {
-  const { pod, isKept, scenes, hasChanged } = await ask(slide, question, place);
-  const what = `${question} of ${pod.metadata.name} on "${slide.name}"`;
+async function expectFitting(stop: PlayedStop, question: Question, place: number): Promise<void> {
+  const { pod, isKept, scenes, hasChanged } = await ask(stop, question, place);
+  const what = `${question} of ${pod.metadata.name} on "${stop.name}"`;
   const [first] = scenes as [Scene];
   if (question === 'read') expect(isKept, what).toBe(!has(first, 'lack'));
   if (!isKept || !hasChanged || question === 'read') return;
@@ -167,9 +167,9 @@ const only = (...names: string[]): Lesson => ({
 });
 
 describe('the tree of owners', () => {
-  let chain: Slide | undefined;
-  const slide = (): Slide => {
-    chain ??= slidesOf(only(CHAIN))[0]!;
+  let chain: PlayedStop | undefined;
+  const stop = (): PlayedStop => {
+    chain ??= stopsOf(only(CHAIN))[0]!;
     return chain;
   };
 
@@ -183,7 +183,7 @@ describe('the tree of owners', () => {
   ])(
     'after %s it is kept: %s',
     async (question, isKept, words) => {
-      const outcome = await ask(slide(), question);
+      const outcome = await ask(stop(), question);
       expect(outcome.isKept).toBe(isKept);
       expect(outcome.scenes.map(({ boxes }) => textOf(boxes)).join()).toMatch(words);
     },
@@ -191,7 +191,7 @@ describe('the tree of owners', () => {
   );
 
   it('marks the pod whose container has crashed, and no other', async () => {
-    const { pod, isKept, scenes } = await ask(slide(), 'crash');
+    const { pod, isKept, scenes } = await ask(stop(), 'crash');
     const isSign = (mark: Mark): boolean => mark.type === 'glyph' && mark.d === GLYPHS.rotateCw;
     const marked = scenes.at(-1)!.boxes.filter(({ marks }) => marks.some(isSign));
     expect([isKept, marked.map(({ id }) => id)]).toEqual([true, [`restarts/${keyIn(pod)}`]]);
@@ -201,25 +201,25 @@ describe('the tree of owners', () => {
 describe.each<[string, RegExp]>([
   ['A pod is deleted', /no owner/],
   ['kube-proxy: one address for many pods', /no rule/],
-])('the slide "%s"', (name, ofReleased) => {
-  let own: Slide | undefined;
-  const slide = (): Slide => {
-    own ??= slidesOf(only(name))[0]!;
+])('the stop "%s"', (name, ofReleased) => {
+  let own: PlayedStop | undefined;
+  const stop = (): PlayedStop => {
+    own ??= stopsOf(only(name))[0]!;
     return own;
   };
 
   it('keeps its picture for a pod that is relabelled and for a deleted ReplicaSet', async () => {
-    const { isKept, scenes } = await ask(slide(), 'relabel');
+    const { isKept, scenes } = await ask(stop(), 'relabel');
     expect(isKept).toBe(true);
     expect(textOf(scenes.at(-1)!.boxes)).toMatch(ofReleased);
-    expect((await ask(slide(), 'deleteSet')).isKept).toBe(true);
+    expect((await ask(stop(), 'deleteSet')).isKept).toBe(true);
   }, 120_000);
 
   it.each(bySuite<Question[]>({ ci: ['power'], long: ALL }))(
     'does not need the map for %s',
     async (question) => {
       const { address, ...focus } = PLAIN_CLUSTER;
-      expect((await ask({ ...slide(), address, focus }, question)).isKept).toBe(true);
+      expect((await ask({ ...stop(), address, focus }, question)).isKept).toBe(true);
     },
     120_000,
   );
@@ -233,11 +233,11 @@ it.each(
 )(
   'a picture of "$title" is kept only if it shows what happens',
   async (lesson) => {
-    const slides = slidesOf(lesson).filter(({ cluster }) => podsOf(cluster).length > 0);
-    expect(slides.length).toBeGreaterThan(1);
-    for (const [index, slide] of slides.entries()) {
+    const stops = stopsOf(lesson).filter(({ cluster }) => podsOf(cluster).length > 0);
+    expect(stops.length).toBeGreaterThan(1);
+    for (const [index, stop] of stops.entries()) {
       const questions = fc.sample(fc.tuple(fc.constantFrom(...ALL), fc.nat(2)), { seed: SEED + index, numRuns: 2 });
-      for (const [question, place] of questions) await expectFitting(slide, question, place);
+      for (const [question, place] of questions) await expectFitting(stop, question, place);
     }
   },
   900_000,

@@ -1,5 +1,5 @@
 /**
- * A detour keeps the picture of its slide while that can show what happens. Then comes the plain cluster, and the map
+ * A detour keeps the picture of its stop while that can show what happens. Then comes the plain cluster, and the map
  * comes last. Apps keep their colours throughout.
  */
 import { type Account, PictureWatch } from '../../../../scene/kit/can-show.ts';
@@ -17,7 +17,7 @@ import { openView } from '../../../session/view.ts';
 /** The room of a detour's picture in the scene's units, which is about the same on every projector. */
 export const DETOUR_ROOM: Size = { width: 764, height: 304 };
 
-/** Gives up the slide's picture for the rest of the detour. */
+/** Gives up the stop's picture for the rest of the detour. */
 export function changeToMap(session: Session): void {
   if (showsPicture(session)) openView(session, 'map');
 }
@@ -98,7 +98,7 @@ function watchPicture(session: Session): () => void {
   };
 }
 
-/** Up to the end of the step that is being told. What was told before the detour belongs to the slide. */
+/** Up to the end of the step that is being told. What was told before the detour belongs to the stop. */
 function accountOf(session: Session): Account {
   const since = detourStore(session).getState().detour?.start.at ?? Number.POSITIVE_INFINITY;
   const { story, beat } = session.story.getState();

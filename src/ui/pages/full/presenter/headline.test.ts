@@ -44,7 +44,7 @@ vi.mock('../../../../client/engine-connection.ts', () => ({
 
 const LECTURE = readFileSync('src/lessons/course/lectures/architecture.yaml', 'utf8');
 
-/** The lecture's shop, without the minutes of work in which a slide restores it, and with few requests. */
+/** The lecture's shop, without the minutes of work in which a stop restores it, and with few requests. */
 const SHOP = JSON.stringify({
   lesson: 2,
   title: 'Shop',
@@ -75,14 +75,14 @@ async function done(work: Promise<unknown>): Promise<void> {
   await ended;
 }
 
-async function leave(lesson: string, slide: string, phase?: 'reached'): Promise<void> {
+async function leave(lesson: string, stop: string, phase?: 'reached'): Promise<void> {
   session = createSession(createWorkerSource());
   session.view.setState({ presenting: true });
   watchForDetours(session);
   await done(openLesson(session, lesson));
   const index = lessonStore(session)
     .getState()
-    .lesson!.stops.findIndex(({ name }) => name === slide);
+    .lesson!.stops.findIndex(({ name }) => name === stop);
   await done(goTo(session, index, phase));
   await done(beginDetour(session));
   followDiagnosis(session);
@@ -120,8 +120,8 @@ afterEach(() => {
 
 it.each(['Without the controller manager', 'Without the scheduler'])(
   'a detour from "%s" opens on the finding',
-  async (slide) => {
-    await leave(LECTURE, slide);
+  async (stop) => {
+    await leave(LECTURE, stop);
     expect(await headlines(1)).toEqual(['finding']);
   },
   120_000,

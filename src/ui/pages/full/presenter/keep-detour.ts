@@ -8,7 +8,7 @@ import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { TEXT } from './text.ts';
 
-/** Writes the detour as slides into the teacher's drafts, while the lecture goes on. */
+/** Writes the detour as stops into the teacher's drafts, while the lecture goes on. */
 export async function keepDetour(session: Session): Promise<void> {
   const state = lessonStore(session).getState();
   const start = detourStore(session).getState().detour?.start;
@@ -21,7 +21,7 @@ export async function keepDetour(session: Session): Promise<void> {
   const engine = openBackgroundEngine();
   try {
     let made = await engine.call('teaching', 'draft', { ...run, detour: { start, leadIn } });
-    // The slides keep the run's seed, so no other seed is waited for.
+    // The stops keep the run's seed, so no other seed is waited for.
     while ('tried' in made) made = made.early ?? (await engine.call('teaching', 'draft', null));
     if (made.stops.length === 0) return say(session, TEXT.keep.nothing);
     reopenDraft(textOfDetour(leadIn, made, `${TEXT.labels.whatIf} ${stopOf(state)?.name}`, layers));

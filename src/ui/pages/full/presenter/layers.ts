@@ -42,7 +42,7 @@ export function limitLayers(session: Session): () => void {
     stop();
     store.setState({ chosen: undefined });
     const state = lessonStore(session).getState();
-    // After a detour, the lesson has put back the slide's own choices.
+    // After a detour, the lesson has put back the stop's own choices.
     if (!isDetour) setChoice(session, 'layers', state.lesson ? stopOf(state)?.choices?.layers : before);
   };
 }

@@ -9,7 +9,7 @@ import { flawsInPlay, type Observer } from '../../../../lessons/prove/proof.ts';
 import { ARCHITECTURE_PARTS, CHOSEN_PART } from '../../../../model/architecture.ts';
 import { switchPower } from '../../../../scene/kit/sheet/acts.ts';
 import { architectureView } from '../../../../scene/map/architecture/index.ts';
-import { onSlide } from '../../../lessons/guide/on-wall.ts';
+import { onWall } from '../../../lessons/guide/on-wall.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
 import type { Share } from './test-questions.ts';
 import { outputOf, watchUsers, withUsers } from './test-users.ts';
@@ -89,12 +89,12 @@ const QUESTIONS: Readonly<Record<string, readonly Step[]>> = {
   ],
 };
 
-/** The cluster at the end of each slide. */
-const slides: SimulatedCluster[] = [];
+/** The cluster at the end of each stop. */
+const ends: SimulatedCluster[] = [];
 
 beforeAll(() => {
   const cluster = createCluster({ ...LECTURE.cluster, seed: SEED, shortcuts: false });
-  const observer: Observer = { onStop: () => ({ onEnd: () => void slides.push(cluster.fork()) }) };
+  const observer: Observer = { onStop: () => ({ onEnd: () => void ends.push(cluster.fork()) }) };
   expect(flawsInPlay(LECTURE, cluster, [observer])).toEqual([]);
 }, 300_000);
 
@@ -109,16 +109,16 @@ function click(watched: WatchedCluster, id: string): void {
   for (const act of acts) perform(cluster, act);
 }
 
-it('the slides take 45 minutes, and every component has one', () => {
+it('the stops take 45 minutes, and every component has one', () => {
   expect(LECTURE.stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(45);
   const chosen = LECTURE.stops.flatMap(({ choices }) => choices?.[CHOSEN_PART] ?? []);
   expect(new Set(chosen)).toEqual(new Set(ARCHITECTURE_PARTS));
 });
 
-it('the whole picture of every slide fits below the headline of a detour, with names of 20 px on the wall', () => {
-  const staging = onSlide();
+it('the whole picture of every stop fits below the headline of a detour, with names of 20 px on the wall', () => {
+  const staging = onWall();
   const focus = { only: shownAt(LECTURE, 0), staging, isLive: true };
-  for (const cluster of slides) {
+  for (const cluster of ends) {
     const {
       width,
       height,
@@ -146,7 +146,7 @@ it.each(LECTURE.stops.map((stop, index) => ({ ...stop, index })))(
     expect(steps.some((step) => 'type' in step)).toBe(command !== undefined);
     expect(steps.some((step) => 'click' in step)).toBe(question.includes('click'));
 
-    const cluster = withUsers(slides[index]!);
+    const cluster = withUsers(ends[index]!);
     const watched = watchCluster(cluster);
     for (const step of steps) {
       if ('click' in step) click(watched, step.click);

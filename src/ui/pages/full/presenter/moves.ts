@@ -26,7 +26,7 @@ import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { hasNextBeat } from '../../../session/story.ts';
 import { isMeantFor, type Press } from './presses.ts';
-import { slideNow, turnPage } from './shown-stop.ts';
+import { shownStop, turnPage } from './shown-stop.ts';
 import { foldTerminal } from './strip.ts';
 import { TEXT } from './text.ts';
 import { isLive } from './what-if.ts';
@@ -91,7 +91,7 @@ function goBack(session: Session): Promise<void> {
   return (stop?.question ?? (stop?.do && stop.intro)) ? goTo(session, state.index) : previous(session);
 }
 
-/** One press of a clicker: through the pages of a slide, the beats of its story, and on to the next stop. The first only ends a blank. */
+/** One press of a clicker: through the pages of a stop, the beats of its story, and on to the next one. The first only ends a blank. */
 export function move(session: Session, to: Move, press: Press = { timeStamp: performance.now(), repeat: false }): void {
   const { isBlank } = wallStore(session).getState();
   if (isBlank || to === 'blank') {
@@ -111,9 +111,9 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   const { preparing = -1 } = state;
   const coming = lesson?.stops[preparing];
   if (to === 'result' && coming?.do && !coming.question && !press.repeat) void goTo(session, preparing, 'reached');
-  // A press is meant for the slide that is seen. Kept for later, it would run past a question or a result.
+  // A press is meant for the stop that is seen. Kept for later, it would run past a question or a result.
   if (state.isBusy || wallStore(session).getState().isSkipping) return;
-  const wouldAnswer = to !== 'previous' && slideNow(session).page === 'question';
+  const wouldAnswer = to !== 'previous' && shownStop(session).page === 'question';
   if (wouldAnswer && !isMeantFor(questionOf(session).shownAt, press)) return;
   if (phase === 'playing' && to !== 'result' && to !== 'previous') {
     if (isSentenceToCome(session)) return;
@@ -139,7 +139,7 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
 /** The story whose last step the presenter has left for its answer. */
 export const passedStore = perSession(() => createImmerStore<{ readonly story?: number }>({}));
 
-/** Without a slide, the clicker steps through the story. */
+/** Outside a lesson, the clicker steps through the story. */
 function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
   const { story, told, list, beat } = session.story.getState();
   const { frameNow, rate, playing } = session.playback.getState();
@@ -158,7 +158,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
   else if (to === 'previous') {
     // Whoever steps back wants to talk about that step.
     session.source.pause();
-    // What was told before a detour belongs to its slide.
+    // What was told before a detour belongs to its stop.
     const hasEarlier =
       (told?.beat ?? 0) > 0 ||
       list.some(({ since }) => since >= (detour?.start.at ?? 0) && since < (story?.since ?? frameNow));
@@ -174,7 +174,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
   else runAction(session, 'step');
 }
 
-export async function goToSlide(session: Session, index: number): Promise<void> {
+export async function goToStop(session: Session, index: number): Promise<void> {
   if (lessonStore(session).getState().isHeld) await endDetour(session);
   await goTo(session, index);
 }

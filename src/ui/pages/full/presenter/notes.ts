@@ -15,8 +15,8 @@ import { wallStore } from '../../../lessons/teach/wall.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
-import { goToSlide, move, setBlank } from './moves.ts';
-import { slideNow } from './shown-stop.ts';
+import { goToStop, move, setBlank } from './moves.ts';
+import { shownStop } from './shown-stop.ts';
 import { copyWall } from './wall-copy.ts';
 import { isLive } from './what-if.ts';
 
@@ -54,7 +54,7 @@ export function serveNotes(session: Session): () => void {
     if (message.type === 'move') move(session, message.move);
     else if (message.type === 'stop') {
       setBlank(session, false);
-      void goToSlide(session, message.index);
+      void goToStop(session, message.index);
     } else hush();
     if (message.type !== 'hello') return;
     ends = [lessonStore(session), session.story, wallStore(session), roomStore(session)].map((one) =>
@@ -108,7 +108,7 @@ function comingNow(session: Session): string | undefined {
     const beat = told && present?.beats[told.beat + 1];
     return beat ? beatText(beat.fact).lead : STORY_TEXT.allTold;
   }
-  const { pages, place } = slideNow(session);
+  const { pages, place } = shownStop(session);
   if (pages[place + 1] === 'question') return stopOf(state)?.question?.ask;
   const { stepwise, choices, name, say: result = name } = stopOf(state) ?? {};
   if (stepwise && state.phase === 'before') return NOTES.firstStep(result ?? '');

@@ -1,4 +1,4 @@
-/** Makes what commands have printed fit a slide, and finds the lines that matter. */
+/** Makes what commands have printed fit the wall, and finds the lines that matter. */
 import type { LineSummary } from '../../../../model/protocol/ran-line.ts';
 import { commandLine, outputLine, type PrintedLine } from '../../../../model/steps/printed-lines.ts';
 import { translatedOutput } from '../../../../words/output.ts';
@@ -13,7 +13,7 @@ export interface Row {
   readonly hasWritten?: boolean | undefined;
 }
 
-/** So many rows fit a slide in the smallest type, and so many fit below its sentence. */
+/** So many rows fit the wall in the smallest type, and so many fit below a stop's sentence. */
 const MOST_ROWS = 18;
 const MOST_BRIEF = 3;
 const PAGE_WIDTH = 100;

@@ -16,7 +16,7 @@ const AS_IN_THE_PAGE = { shortcuts: false } as const;
 
 const lesson = lessonAt('src/lessons/course/lectures/architecture.yaml');
 
-function slide(title: string): SimulatedCluster {
+function clusterAt(title: string): SimulatedCluster {
   const index = lesson.stops.findIndex(({ name }) => name === title);
   const cluster = createCluster({ ...lesson.cluster, seed: 1, ...AS_IN_THE_PAGE });
   enter(stepHostOf(cluster), { stop: lesson.stops[index]!, files: filesAt(lesson, index), names: {} });
@@ -93,10 +93,10 @@ function ask(start: SimulatedCluster, { steps, prints = {} }: Question): void {
 }
 
 /**
- * The slides that begin with the healthy shop, and with nothing that changes the answers. Of those that are prepared
+ * The stops that begin with the healthy shop, and with nothing that changes the answers. Of those that are prepared
  * in the same way, this has the first.
  */
-const FITTING_SLIDES = [
+const FITTING_STOPS = [
   'A shop on three machines',
   'The whole cluster',
   'API server: checks at the door',
@@ -109,19 +109,19 @@ const FITTING_SLIDES = [
   'A node is drained',
 ];
 
-/** Each question is asked on one of these slides, and SEED moves it on to the next. */
-const onSlides = FITTING_SLIDES.map((title, place): Start => {
-  const questions = QUESTIONS.filter((_, i) => (i + SEED) % FITTING_SLIDES.length === place);
-  return [`on the slide "${title}"`, () => slide(title), questions];
+/** Each question is asked at one of these stops, and SEED moves it on to the next. */
+const atStops = FITTING_STOPS.map((title, place): Start => {
+  const questions = QUESTIONS.filter((_, i) => (i + SEED) % FITTING_STOPS.length === place);
+  return [`at the stop "${title}"`, () => clusterAt(title), questions];
 });
 
 type Start = readonly [where: string, open: () => SimulatedCluster, questions: readonly Question[]];
 
 describe.each<Start>([
-  ['in the lecture', () => slide('Without the API server'), QUESTIONS],
+  ['in the lecture', () => clusterAt('Without the API server'), QUESTIONS],
   ['in the first visit', firstVisit, QUESTIONS],
   ['in free play', freePlay, QUESTIONS],
-  ...onSlides,
+  ...atStops,
 ])('%s', (_, open, questions) => {
   let start: SimulatedCluster;
   beforeAll(() => {

@@ -1,4 +1,4 @@
-/** What stands on the wall at a moment of a lesson or a run. A slide has pages, which the clicker turns. */
+/** What stands on the wall at a moment of a lesson or a run. A stop has pages, which the clicker turns. */
 
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { editedIn, filesAt } from '../../../../lessons/format/stop-files.ts';
@@ -18,7 +18,7 @@ import { allRowsOf, changeIn, inPages, isBrief, onlyConfirms, type Row, rowsOf, 
 /** What takes the room below the sentence. A question has a page of its own, so nothing beside it gives its answer away. */
 export type Page = 'picture' | 'bullets' | 'example' | 'question' | 'output' | 'answer';
 
-export interface Slide {
+export interface ShownStop {
   readonly id: string;
   /** Absent outside of a lesson, and during a detour. */
   readonly stop?: Stop;
@@ -33,7 +33,7 @@ export interface Slide {
   readonly example: readonly Row[];
 }
 
-export function slideNow(session: Session): Slide {
+export function shownStop(session: Session): ShownStop {
   const state = lessonStore(session).getState();
   const { index, phase, visits } = state;
   const stop = visits[index] && !state.isHeld ? stopOf(state) : undefined;
@@ -53,7 +53,7 @@ export function slideNow(session: Session): Slide {
   );
   const pages = pagesOf(session, { stop, rows, example }, typed?.length ?? 0);
   const { turned } = wallStore(session).getState();
-  const place = Math.min(turned?.slide === id ? turned.pages : 0, pages.length - 1);
+  const place = Math.min(turned?.shown === id ? turned.pages : 0, pages.length - 1);
   const hasNothingToTell = phase === 'playing' && own === undefined && onlyPrints({ stop, rows });
   return {
     id,
@@ -88,8 +88,8 @@ function ownCommandOf({ mirror }: Session, lesson: LessonState): { command: stri
 }
 
 /** `typedPages` is the number of pages that the teacher's own command needs, if there is one. */
-function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example'>, typedPages: number): Page[] {
-  const { stop, rows } = slide;
+function pagesOf(session: Session, current: Pick<ShownStop, 'stop' | 'rows' | 'example'>, typedPages: number): Page[] {
+  const { stop, rows } = current;
   const state = lessonStore(session).getState();
   const isOwn = typedPages > 0;
   if (stop === undefined) return ['picture'];
@@ -100,8 +100,8 @@ function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example
     const own: Page[] = isLong && !onlyConfirms(rows) ? [...output, 'picture'] : ['picture'];
     return isAsking(state) && questionNow(session) ? [...own, 'question'] : own;
   }
-  if (state.phase === 'playing') return [onlyPrints(slide) ? 'output' : 'picture'];
-  const example: Page[] = slide.example.length > 0 ? ['example'] : [];
+  if (state.phase === 'playing') return [onlyPrints(current) ? 'output' : 'picture'];
+  const example: Page[] = current.example.length > 0 ? ['example'] : [];
   const opening: Page[] = stop.bullets ? ['bullets', ...example] : example.length > 0 ? example : ['picture'];
   if (isAsking(state)) return (stop.intro ?? stop.bullets) ? [...opening, 'question'] : ['question'];
   if (state.phase === 'before' && stop.tasks)
@@ -109,20 +109,20 @@ function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example
   const question = questionNow(session);
   if (state.phase === 'before' || !(question ?? stop.do ?? stop.until ?? stop.tasks)) return opening;
   if (question && !isPrediction(stop)) return ['answer'];
-  const result: Page[] = onlyPrints(slide) ? ['output'] : isLong ? ['picture', 'output'] : ['picture'];
+  const result: Page[] = onlyPrints(current) ? ['output'] : isLong ? ['picture', 'output'] : ['picture'];
   return question && countsOf(session, question).some(Boolean) ? [...result, 'answer'] : result;
 }
 
 /** Whether a stop's commands change nothing, so that their output is all there is to see. */
-function onlyPrints({ stop, rows }: Pick<Slide, 'stop' | 'rows'>): boolean {
+function onlyPrints({ stop, rows }: Pick<ShownStop, 'stop' | 'rows'>): boolean {
   const isOnlyTyped = !stop?.until && stop?.do?.every((step) => typeof step === 'string') === true;
   return isOnlyTyped && changeIn(rows).length === 0 && rows.some(({ kind }) => kind === 'output');
 }
 
-/** Says whether the slide had a page in that direction. */
+/** Says whether the stop had a page in that direction. */
 export function turnPage(session: Session, by: 1 | -1): boolean {
-  const { id, pages, place } = slideNow(session);
+  const { id, pages, place } = shownStop(session);
   if (pages[place + by] === undefined) return false;
-  wallStore(session).setState({ turned: { slide: id, pages: place + by } });
+  wallStore(session).setState({ turned: { shown: id, pages: place + by } });
   return true;
 }

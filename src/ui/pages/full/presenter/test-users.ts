@@ -5,7 +5,7 @@ import { ANY_NODE, type UsersView } from '../../../../model/views/users.ts';
 import { PER_SECOND } from '../../../session/users.ts';
 import type { Share } from './test-questions.ts';
 
-/** A slide without users gets those that a detour brings. */
+/** A stop without users gets those that a detour brings. */
 export function withUsers(cluster: SimulatedCluster): SimulatedCluster {
   if (cluster.isAsked) return cluster;
   cluster.ask({ to: 'Service/default/shop', via: ANY_NODE, perSecond: PER_SECOND, waits: true });

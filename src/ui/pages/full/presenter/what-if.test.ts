@@ -35,7 +35,7 @@ vi.mock('../../../../client/engine-connection.ts', () => ({
 
 const LESSON: Lesson = {
   lesson: 2,
-  title: 'Slides',
+  title: 'Lecture',
   cluster: { workers: 1 },
   stops: [
     { name: 'Deploy', view: 'idea/cluster', stepwise: true, do: ['kubectl create deployment web --image=nginx'] },
@@ -48,7 +48,7 @@ let session: Session;
 const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 5 });
 const detour = () => detourStore(session).getState().detour;
 
-async function slide(): Promise<object> {
+async function standing(): Promise<object> {
   const digest = await session.source.query({ ask: 'digest' });
   const { index, phase, auto, beat } = lessonStore(session).getState();
   return { digest, index, phase, auto, step: beat?.fact, view: session.view.getState().address };
@@ -72,30 +72,30 @@ beforeEach(async () => {
 
 afterEach(() => session.source.pause());
 
-it.each([false, true])('an act in the middle of a slide leaves no trace (reloaded: %s)', async (isReloaded) => {
-  const before = await slide();
+it.each([false, true])('an act in the middle of a stop leaves no trace (reloaded: %s)', async (isReloaded) => {
+  const before = await standing();
   await runBlog();
   if (isReloaded) await openMoment(session, JSON.stringify(await takeMoment(session, true)));
   expect(keepsPicture(session)).toBe(true);
   changeToMap(session);
   expect(session.mirror.object(BLOG)).toBeDefined();
   await endDetour(session);
-  expect(await slide()).toEqual(before);
+  expect(await standing()).toEqual(before);
   await goTo(session, 1, 'reached');
   expect(session.mirror.object('Deployment/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
   expect(session.mirror.object(BLOG)).toBeUndefined();
 });
 
-it('a detour brings users to the only Service, who are kept in its slides and leave with it', async () => {
+it('a detour brings users to the only Service, who are kept in its stops and leave with it', async () => {
   await goTo(session, 1, 'reached');
-  const before = await slide();
+  const before = await standing();
   await beginDetour(session);
   expect(session.mirror.users).toMatchObject([{ service: 'Service/default/web', served: { percent: 100 } }]);
   await runBlog();
   await keepDetour(session);
   expect(draftText()).toMatch(/users:.*- kubectl run blog/s);
   await endDetour(session);
-  expect(await slide()).toEqual(before);
+  expect(await standing()).toEqual(before);
 });
 
 const WEB_AND_DB = [
@@ -136,39 +136,39 @@ it('the users of any lesson follow the calls in free play after it', async () =>
   expect(session.mirror.users).toMatchObject([{ spec: { perSecond: 5 }, served: { percent: 0 } }]);
 });
 
-it('the users of a slide follow the calls in a detour, and only there', async () => {
+it('the users of a stop follow the calls in a detour, and only there', async () => {
   await openShop();
-  const before = await slide();
+  const before = await standing();
   await beginDetour(session);
   expect(session.mirror.users).toMatchObject([{ spec: { perSecond: 5 }, served: { percent: 100 } }]);
   await session.source.input({ act: 'type', terminal: '1', text: `${STOP_DB}\n` });
   await call(session, 'run', 'pass', session.mirror.now + 20_000);
   expect(session.mirror.users).toMatchObject([{ served: { percent: 0, failingCall: 'Service/default/db' } }]);
   await endDetour(session);
-  expect(await slide()).toEqual(before);
+  expect(await standing()).toEqual(before);
   expect(session.mirror.users.map(({ spec }) => spec.followsCalls)).toEqual([undefined]);
 });
 
-it('a real client reads a slide without moving it, and its write begins a detour', async () => {
+it('a real client reads a stop without moving it, and its write begins a detour', async () => {
   const path = '/api/v1/namespaces/default/configmaps';
   const ask = (id: number, request: RestRequest): Promise<unknown> =>
     new Promise((resolve) => {
       session.source.subscribe((event) => event.type === 'visited' && event.id === id && resolve(event.piece));
       session.source.visit({ do: 'open', id, request });
     });
-  const before = await slide();
+  const before = await standing();
   expect(await ask(1, { method: 'GET', path })).toMatchObject({ response: { status: 200 } });
-  expect(await slide()).toEqual(before);
+  expect(await standing()).toEqual(before);
   expect(await ask(2, { method: 'POST', path, body: { metadata: { name: 'a' } } })).toMatchObject({
     response: { status: 201 },
   });
   expect(detour()).toBeDefined();
   await endDetour(session);
   expect(await ask(3, { method: 'GET', path: `${path}/a` })).toMatchObject({ response: { status: 404 } });
-  expect(await slide()).toEqual(before);
+  expect(await standing()).toEqual(before);
 });
 
-it('a detour that is kept plays as a lesson, which begins with its slide', async () => {
+it('a detour that is kept plays as a lesson, which begins with its stop', async () => {
   await runBlog();
   await keepDetour(session);
   await openLesson(session, draftText() ?? '');

@@ -1,4 +1,4 @@
-/** Decides when a slide gives way to a detour. */
+/** Decides when a stop gives way to a detour. */
 import { isIdea } from '../../../../model/view-addresses.ts';
 import { beginDetour, endDetour } from '../../../lessons/player/detour.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
@@ -7,7 +7,7 @@ import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { watchPictures } from './detour-picture.ts';
 
-/** Whether the wall shows the cluster with the engine's narration: in a detour, and in a demo without slides. */
+/** Whether the wall shows the cluster with the engine's narration: in a detour, and in a demo without a lesson. */
 export const isLive = ({ lesson, isHeld }: LessonState): boolean => lesson === undefined || isHeld === true;
 
 /** Acting is part of the script where a stop has an open task, or offers the controls of its picture. */
@@ -20,14 +20,14 @@ function asksForActs(session: Session): boolean {
 
 /**
  * Begins a detour when the engine reports an unscripted act, whatever control it has come from. Selecting something and
- * opening a panel lead to one as well, because a slide has no room for either. The returned function ends this.
+ * opening a panel lead to one as well, because a stop has no room for either. The returned function ends this.
  */
 export function watchForDetours(session: Session): () => void {
   const { source, view } = session;
   let isGuarded = false;
   const guard = (isAnew: boolean): void => {
-    const isOnSlide = lessonStore(session).getState().lesson !== undefined && !detourStore(session).getState().detour;
-    const isOn = isOnSlide && !asksForActs(session);
+    const isAtStop = lessonStore(session).getState().lesson !== undefined && !detourStore(session).getState().detour;
+    const isOn = isAtStop && !asksForActs(session);
     if (isAnew || isOn !== isGuarded) source.detour?.({ do: 'guard', isOn });
     isGuarded = isOn;
   };

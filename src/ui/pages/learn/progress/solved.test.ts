@@ -8,15 +8,22 @@ const tasks = [{ text: 'Do it.', until: [], solution: [] }];
 const lesson: Lesson = { lesson: 2, title: 'Three', stops: ['a', 'b', 'c'].map((name) => ({ name, tasks })) };
 
 /** Comes to the end of as many stops as are given, and says which are left. */
-function play(...steps: readonly ('solved' | 'skipped')[]): number[] {
-  const visits = steps.map((step) => ({
+function play(...outcomes: readonly ('solved' | 'skipped')[]): number[] {
+  const visits = outcomes.map((outcome) => ({
     at: 0,
     from: 0,
     names: {},
     marks: [{ isDone: true }],
-    isSkipped: step === 'skipped',
+    isSkipped: outcome === 'skipped',
   }));
-  const state: LessonState = { ...NO_LESSON, lesson, id: 'three', visits, index: steps.length - 1, phase: 'reached' };
+  const state: LessonState = {
+    ...NO_LESSON,
+    lesson,
+    id: 'three',
+    visits,
+    index: outcomes.length - 1,
+    phase: 'reached',
+  };
   noteProgress(state, NO_LESSON);
   return unsolvedIn(state);
 }
@@ -25,14 +32,14 @@ const isDone = (): boolean => progress.getState().lessons.three?.isDone === true
 
 beforeEach(() => progress.setState({ lessons: {} }));
 
-it('completes a lesson only when its skipped step has been done, also on a later visit', () => {
+it('completes a lesson only when its skipped stop has been done, also on a later visit', () => {
   expect(play('solved', 'skipped', 'solved')).toEqual([1]);
   expect(isDone()).toBe(false);
   expect(play('skipped', 'solved')).toEqual([]);
   expect(isDone()).toBe(true);
 });
 
-it('counts the steps before a place that an older version has saved', () => {
+it('counts the stops before a place that an older version has saved', () => {
   note('three', { stop: 2 });
   play('skipped', 'skipped', 'solved');
   expect(isDone()).toBe(true);

@@ -1,4 +1,4 @@
-/** Which steps of a lesson the reader has done. A lesson is done once none of its tasks is left. */
+/** Which stops of a lesson the reader has done. A lesson is done once none of its tasks is left. */
 
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { revisionOf } from '../../../../lessons/released/released-texts.ts';
@@ -28,7 +28,7 @@ export function unsolvedIn(state: LessonState): number[] {
 }
 
 /** For a reader who starts another revision of a lesson, whose stops are others. What they have earned stays. */
-export const forgetSteps = (id: string, lesson: Lesson): void =>
+export const forgetStops = (id: string, lesson: Lesson): void =>
   note(id, { revision: revisionOf(lesson), stop: 0, solved: [] });
 
 /** Brings the saved progress up to date with a change of the lesson's state. */

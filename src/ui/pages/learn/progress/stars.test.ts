@@ -19,7 +19,7 @@ const atCrash = (answer: number, change?: Partial<Visit>): LessonState => ({
   visits: [visit, visit, { ...visit, ...change }],
 });
 
-it('rewards a right prediction and own work, once the step is over', () => {
+it('rewards a right prediction and own work, once the stop is over', () => {
   expect(earnedIn(atCrash(1))).toEqual(['predicted', 'solved']);
   expect(earnedIn(atCrash(0, { sawSolution: true }))).toEqual([]);
   expect(earnedIn(atCrash(1, { isSkipped: true }))).toEqual([]);

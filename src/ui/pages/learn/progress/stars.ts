@@ -7,7 +7,7 @@ export type Feat = 'predicted' | 'solved' | 'reasoned' | 'fixed' | 'unaided' | '
 
 export function featsOf({ question, tasks, goal, cook }: Stop): Feat[] {
   if (goal) return ['fixed', 'unaided', 'par'];
-  // In a puzzle nobody says what to do, so it is worth more than a step with instructions.
+  // In a puzzle nobody says what to do, so it is worth more than a stop with instructions.
   if (tasks && cook?.defeat && !question) return ['solved', 'reasoned'];
   return [...(question ? (['predicted'] as const) : []), ...(tasks ? (['solved'] as const) : [])];
 }

@@ -66,7 +66,7 @@ export function FinalScore({ lesson }: { readonly lesson: Lesson }): ReactNode {
   );
 }
 
-/** The praise for a solved step takes turns among this many. */
+/** The praise for a solved stop takes turns among this many. */
 const PRAISES = 4;
 
 function nameOf(feat: Feat, { goal, question }: Stop, index: number, par?: number): string {
@@ -90,14 +90,14 @@ export function Aims({ stop }: { readonly stop: Stop }): ReactNode {
   );
 }
 
-/** Whether customers were being turned away when the step ended, which is nothing to cheer. */
+/** Whether customers were being turned away when the stop ended, which is nothing to cheer. */
 function useEndedBadly(): boolean {
   const { mirror } = useSession();
   const isOver = useLesson(({ phase }) => phase === 'reached');
   return useMemo(() => isOver && areCustomersFailing(mirror), [mirror, isOver]);
 }
 
-/** The stars of a step that is over, with a word of praise. */
+/** The stars of a stop that is over, with a word of praise. */
 export function Praise({ stop }: { readonly stop: Stop }): ReactNode {
   const earned = earnedIn(useLesson((all) => all));
   const index = useLesson((state) => state.index);

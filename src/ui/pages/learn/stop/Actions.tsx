@@ -9,7 +9,7 @@ import styles from './card.module.css';
 interface ActionsProps extends Pick<Leading, 'homework'> {
   /** Quiet ways aside, such as a hint. */
   readonly links?: ReactNode;
-  /** The button of the step itself, which homework has too. */
+  /** The button of the stop itself, which homework has too. */
   readonly own?: ReactNode;
   /** What leads on. */
   readonly children?: ReactNode;

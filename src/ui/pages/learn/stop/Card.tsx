@@ -1,4 +1,4 @@
-/** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
+/** What the stop asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
 
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
@@ -22,10 +22,10 @@ import { TaskCard } from './TaskCard.tsx';
 import type { ToolChoice } from './use-tools.ts';
 import { isYourTurn, waitsForReader, YourTurn } from './YourTurn.tsx';
 
-/** How the reader gets on from a step. */
+/** How the reader gets on from a stop. */
 export interface Leading {
   onFinish?(): void;
-  /** Plays the lesson up to the present step in a new cluster. */
+  /** Plays the lesson up to the present stop in a new cluster. */
   onAfresh?(): void;
   /** The links that follow a challenge. */
   readonly afterGoal?: ReactNode;
@@ -108,7 +108,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
   }, [card, terminals, isAtWork]);
 }
 
-/** A step that the lesson plays, after a prediction if it asks for one. */
+/** A stop that the lesson plays, after a prediction if it asks for one. */
 function WatchCard({ stop, homework, onAfresh, onFinish = () => {} }: CardProps) {
   const state = useLesson((all) => all);
   const { phase } = state;

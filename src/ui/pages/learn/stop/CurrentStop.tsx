@@ -25,10 +25,10 @@ import { Card, type Leading } from './Card.tsx';
 import { Cook } from './Cook.tsx';
 import { Frame } from './Frame.tsx';
 import styles from './frame.module.css';
-import { listenToKeys, useStepFocus } from './keys.ts';
+import { listenToKeys, useStopFocus } from './keys.ts';
 import { Introduction } from './OffScript.tsx';
 import { Record } from './Record.tsx';
-import { StepPicture } from './StopPicture.tsx';
+import { StopPicture } from './StopPicture.tsx';
 import { Files, Tools } from './Tools.tsx';
 import { TEXT } from './text.ts';
 import { useTools, workIn } from './use-tools.ts';
@@ -37,7 +37,7 @@ import { isYourTurn } from './YourTurn.tsx';
 const OutageCard = lazy(() => import('./OutageCard.tsx'));
 const OutageTools = lazy(() => import('./OutageCard.tsx').then(({ OutageTools }) => ({ default: OutageTools })));
 
-interface StepProps extends Leading {
+interface CurrentStopProps extends Leading {
   readonly lesson: Lesson;
   /** All of the header but the switch to the whole cluster. */
   readonly header: ReactNode;
@@ -45,12 +45,12 @@ interface StepProps extends Leading {
   readonly heading?: string;
   /** A link below the introduction of a challenge that is still open. */
   readonly beforeGoal?: ReactNode;
-  /** The picture of the first step, until the cluster is there. */
+  /** The picture of the first stop, until the cluster is there. */
   readonly still?: ReactNode;
 }
 
-/** The present step of a lesson, a chapter, a path, a challenge or homework. */
-export function Step({ lesson, header, heading, beforeGoal, still, ...leading }: StepProps) {
+/** The present stop of a lesson, a chapter, a path, a challenge or homework. */
+export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...leading }: CurrentStopProps) {
   const session = useSession();
   const state = useLesson((all) => all);
   const index = state.preparing ?? state.index;
@@ -58,7 +58,7 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
   const stop = stopOf(state, index) as Stop;
   const isAtWork = isSet && isWorkedOn(stop) && !isAsking(state);
   const tools = useTools(stop, index, Boolean(leading.homework));
-  /** The step in which the reader has asked for the whole cluster. */
+  /** The stop in which the reader has asked for the whole cluster. */
   const [wholeAt, setWholeAt] = useState<number>();
   const isWhole = wholeAt === index;
   const { onFinish, onAfresh } = leading;
@@ -67,7 +67,7 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   const isAwaited = useAwaitsConclusion();
   const moment = `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}`;
-  useStepFocus(isSet && !isAwaited ? moment : '', isAtWork && index);
+  useStopFocus(isSet && !isAwaited ? moment : '', isAtWork && index);
   useComparing();
   const replaced = isSet && noteOnReplaced(stop, state.visits.slice(0, index + 1), state.isHomework);
   // The introduction can be read while the cluster starts, unless it names something in that cluster.
@@ -102,7 +102,7 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
   return (
     <Frame
       words={words}
-      step={index}
+      index={index}
       holds={leading.homework ? 'homework' : workIn(stop)}
       isSplit={tools.isSplit && !isAsking(state)}
       turn={!tools.isDocked ? undefined : tools.tab === 'picture' || !(isAtWork || outage) ? 'picture' : 'tool'}
@@ -147,7 +147,7 @@ export function Step({ lesson, header, heading, beforeGoal, still, ...leading }:
             </Boundary>
           </div>
         ) : isSet ? (
-          <StepPicture isWhole={isWhole} isEarlier={tools.tab === 'cause'} offersFreePlay />
+          <StopPicture isWhole={isWhole} isEarlier={tools.tab === 'cause'} offersFreePlay />
         ) : (
           state.isBusy && (
             <div className={styles.waiting}>

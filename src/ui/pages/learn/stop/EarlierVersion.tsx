@@ -5,7 +5,7 @@ import { lessonStore } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
-import { forgetSteps } from '../progress/solved.ts';
+import { forgetStops } from '../progress/solved.ts';
 import styles from './frame.module.css';
 import { TEXT } from './text.ts';
 
@@ -31,6 +31,6 @@ export function EarlierVersion() {
 async function startPresent(session: Session, id: string): Promise<void> {
   const lesson = await lessonNamed(id);
   if (lesson === undefined) return;
-  forgetSteps(id, lesson);
+  forgetStops(id, lesson);
   await openLesson(session, lesson, { id, saysOnStage: false });
 }

@@ -18,7 +18,7 @@ export type Held = 'words' | 'tasks' | 'file' | 'terminal' | 'goal' | 'exam' | '
 
 interface FrameProps {
   readonly header: ReactNode;
-  /** The step's title and introduction. */
+  /** The stop's title and introduction. */
   readonly words: ReactNode;
   /** With null, the words and the work are one column in the middle of the page. */
   readonly picture: ReactNode;
@@ -32,8 +32,8 @@ interface FrameProps {
   readonly holds: Held;
   /** The terminal's place is below the picture, and not in the column. */
   readonly isSplit?: boolean;
-  /** The index of the step, where there are several. */
-  readonly step?: number;
+  /** The index of the stop, where there are several. */
+  readonly index?: number;
   readonly children: ReactNode;
 }
 
@@ -46,7 +46,7 @@ export function Frame({
   turn,
   isSplit = false,
   holds,
-  step = 0,
+  index = 0,
   children,
 }: FrameProps) {
   const crop = useCrop();
@@ -54,7 +54,7 @@ export function Frame({
   const frame = useRef<HTMLDivElement>(null);
   const column = useRef<HTMLElement>(null);
   const isDocked = turn !== undefined;
-  useSteadyPicture(page, turn === 'picture' ? step : undefined);
+  useSteadyPicture(page, turn === 'picture' ? index : undefined);
   useVisibleRoom(frame);
   useShortColumn(column, isDocked);
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
@@ -113,7 +113,7 @@ export function Frame({
   );
 }
 
-/** A lesson's place in the course, and its title. A lesson of one step has that as its heading. */
+/** A lesson's place in the course, and its title. A lesson of one stop has that as its heading. */
 export function Title({ lesson, place }: { readonly lesson: Lesson; readonly place: string | undefined }) {
   const hasBoth = place !== undefined && lesson.stops.length > 1;
   return (

@@ -22,7 +22,7 @@ import { useTrouble } from './use-trouble.ts';
 
 type WayBack = Pick<Leading, 'onAfresh'>;
 
-/** The step's introduction, which is marked as the plan where the cluster contradicts it. */
+/** The stop's introduction, which is marked as the plan where the cluster contradicts it. */
 export function Introduction({ text, onAfresh }: WayBack & { readonly text: string | undefined }): ReactNode {
   const { opening, ending } = useOffScript();
   const isDamaged = useStore(latestStore(useSession()), ({ damage }) => damage !== undefined);
@@ -50,7 +50,7 @@ export function Introduction({ text, onAfresh }: WayBack & { readonly text: stri
   );
 }
 
-/** Its children conclude the step. They wait for the comparison, and give way to the facts where those differ. */
+/** Its children conclude the stop. They wait for the comparison, and give way to the facts where those differ. */
 export function Conclusion({ children, onAfresh }: WayBack & { readonly children: ReactNode }): ReactNode {
   const { ending } = useOffScript();
   const isAwaited = useAwaitsConclusion();
@@ -83,7 +83,7 @@ function Instead({ differences, onAfresh }: WayBack & { readonly differences: re
   const stop = useLesson(stopOf);
   const isOver = useLesson(({ phase }) => phase === 'reached');
   const trouble = useTrouble();
-  // While a step is open, finding the cause may be its task.
+  // While a stop is open, finding the cause may be its task.
   const explains = isOver && differences.some(({ what }) => what === 'ready' || what === 'served');
   const afresh = isInherited || stop?.tasks === undefined ? onAfresh : undefined;
   return (

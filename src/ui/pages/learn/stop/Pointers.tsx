@@ -30,7 +30,7 @@ export function Pointers({ scene }: { readonly scene: Scene }): ReactNode {
   }, [task]);
   if (!stop || !task || task.text === triedIn || !isForPicture(stop, task)) return null;
   const names = [task.touch, stop.touch].find((ids) => typeof ids === 'object') ?? [];
-  // Where a step has a switch, that is for the tasks that break or heal, and the other controls are for the rest.
+  // Where a stop has a switch, that is for the tasks that break or heal, and the other controls are for the rest.
   const isSwitch = (id: string): boolean => id.startsWith('switch/');
   const needsSwitch =
     names.some(isSwitch) &&

@@ -9,11 +9,11 @@ import { TEXT } from './text.ts';
 
 interface ProgressProps {
   readonly lesson: Lesson;
-  /** In homework, only the first `count` steps can be chosen, and the page has its own way to them. */
+  /** In homework, only the first `count` stops can be chosen, and the page has its own way to them. */
   readonly seen?: { readonly count: number; shareOf(index: number): number; onChoose(index: number): void };
 }
 
-/** A segment for each step, filled as far as the step is done. */
+/** A segment for each stop, filled as far as the stop is done. */
 export function Progress({ lesson: { stops }, seen }: ProgressProps) {
   const session = useSession();
   const state = useLesson((all) => all);
@@ -30,7 +30,7 @@ export function Progress({ lesson: { stops }, seen }: ProgressProps) {
   };
   if (stops.length < 2) return null;
   return (
-    <nav className={styles.progress} aria-label={TEXT.steps}>
+    <nav className={styles.progress} aria-label={TEXT.stops}>
       {stops.map(({ name }, i) => {
         const label = LESSON.place(i + 1, stops.length, name);
         return (
@@ -47,7 +47,7 @@ export function Progress({ lesson: { stops }, seen }: ProgressProps) {
           </button>
         );
       })}
-      {/* A narrow header has one bar for all steps. */}
+      {/* A narrow header has one bar for all stops. */}
       <span
         role="img"
         aria-label={LESSON.place(present + 1, stops.length, stops[present]?.name ?? '')}

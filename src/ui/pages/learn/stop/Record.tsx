@@ -15,7 +15,7 @@ import { useAnswers } from '../../../stage/Diagram.tsx';
 import { AppliedFiles } from './AppliedFiles.tsx';
 import styles from './tools.module.css';
 
-/** Below a step that the lesson plays: first the files that it will apply, then its commands and their output. */
+/** Below a stop that the lesson plays: first the files that it will apply, then its commands and their output. */
 export function Record({ stop, files }: { readonly stop: Stop; readonly files: Files | undefined }) {
   const phase = useLesson((state) => state.phase);
   const stopRun = useLesson(({ visits, index }) => visits[index]?.stopRun);
@@ -37,7 +37,7 @@ export function Record({ stop, files }: { readonly stop: Stop; readonly files: F
   );
 }
 
-/** While the step plays, a line appears when the lesson's terminal has it. */
+/** While the stop plays, a line appears when the lesson's terminal has it. */
 function usePrintedSoFar(lines: readonly PrintedLine[], isPlaying: boolean): readonly PrintedLine[] {
   const since = useLesson(({ visits, index }) => visits[index]?.printed?.lesson ?? 0);
   const query = { ask: 'terminal', id: 'lesson', since } as const;

@@ -10,7 +10,7 @@ import { stillScriptsOf } from './stills.ts';
 import { TEXT } from './text.ts';
 import { STACKED } from './use-tools.ts';
 
-/** Lies over the first step's room until the stage has drawn the same picture. Without its script, nothing is shown. */
+/** Lies over the first stop's room until the stage has drawn the same picture. Without its script, nothing is shown. */
 export function Still({ id }: { readonly id: string }): ReactNode {
   const session = useSession();
   const [drawing, setDrawing] = useState<Drawing>();

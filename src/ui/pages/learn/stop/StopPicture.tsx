@@ -37,7 +37,7 @@ const Symptom = lazy(() => import('./Symptom.tsx'));
 
 const VIEWS = { machines: 'machines', apps: 'apps', labels: 'idea/labels' } as const;
 
-interface StepPictureProps {
+interface StopPictureProps {
   /** Nothing is left out, and the reader chooses the view. */
   readonly isWhole: boolean;
   /** It shows a challenge's cluster as it was while it was broken. */
@@ -45,8 +45,8 @@ interface StepPictureProps {
   readonly offersFreePlay?: boolean;
 }
 
-/** The picture of the present step, with the controls that the step allows. */
-export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: StepPictureProps) {
+/** The picture of the present stop, with the controls that the stop allows. */
+export function StopPicture({ isWhole, isEarlier = false, offersFreePlay }: StopPictureProps) {
   const address = useView((state) => state.address);
   const own = useLesson(viewOf) ?? FIRST_VIEW;
   const turn = useLesson((state) => (isYourTurn(state) ? stopOf(state) : undefined));
@@ -105,7 +105,7 @@ function useMap(isAside: boolean): LessonMap | undefined {
   return lesson === undefined || isAside || lesson.stops[index]?.outage ? undefined : mapAt(lesson, index);
 }
 
-/** What the reader has selected in one step's picture is not selected in the next one. */
+/** What the reader has selected in one stop's picture is not selected in the next one. */
 function useSelectionWithin(picture: string): void {
   const session = useSession();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the selection ends when the picture changes.
@@ -118,7 +118,7 @@ function SlowMotion({ notice }: { readonly notice: string }) {
   return <small className={styles.slowMotion}>{notice}</small>;
 }
 
-/** Tells the stage which objects and controls the step has. `isAside`: the reader is looking at something else. */
+/** Tells the stage which objects and controls the stop has. `isAside`: the reader is looking at something else. */
 function useStaging(isAside: boolean): void {
   const session = useSession();
   const stop = useLesson(stopOf);
@@ -162,7 +162,7 @@ function useWhole(isWhole: boolean): void {
   }, [session, isWhole]);
 }
 
-function Views({ offersFreePlay }: Pick<StepPictureProps, 'offersFreePlay'>) {
+function Views({ offersFreePlay }: Pick<StopPictureProps, 'offersFreePlay'>) {
   const session = useSession();
   const address = useView((state) => state.address);
   // The other views would name the cause of a challenge.

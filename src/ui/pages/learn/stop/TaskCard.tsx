@@ -42,7 +42,7 @@ function wayTo(tab: Tab): string {
   return file !== undefined ? TEXT.file.open(file) : tab === 'picture' ? TEXT.showPicture : TEXT.openTerminal;
 }
 
-/** One task at a time, and the step's conclusion once all are done. */
+/** One task at a time, and the stop's conclusion once all are done. */
 export function TaskCard({
   stop,
   tasks,

@@ -42,7 +42,7 @@ const MOST_SHOWN = 2_000;
 interface ToolsProps {
   readonly stop: Stop;
   readonly tools: ToolChoice;
-  /** Starts the step anew, and a challenge with another variation. Homework offers that in its header, and asks first. */
+  /** Starts the stop anew, and a challenge with another variation. Homework offers that in its header, and asks first. */
   readonly onAgain: (() => void) | undefined;
 }
 
@@ -50,7 +50,7 @@ const tabsOf = (files: readonly string[]) => files.map((name) => ({ id: `file/${
 
 const named = (ids: readonly Exclude<Tab, `file/${string}`>[]) => ids.map((id) => ({ id, label: TEXT.panels[id] }));
 
-/** The step's files by themselves, where the terminal has a place of its own. */
+/** The stop's files by themselves, where the terminal has a place of its own. */
 export function Files({ stop, tools: { file, setTab, mark: marked } }: Omit<ToolsProps, 'onAgain'>) {
   if (file === undefined) return null;
   return (

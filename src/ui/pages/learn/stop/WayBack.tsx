@@ -8,7 +8,7 @@ import { TEXT } from '../../../lessons/tasks/text.ts';
 import { useSession } from '../../../session/context.ts';
 import styles from './your-turn.module.css';
 
-/** Offers to start a step again once the reader's work has left its picture with nothing to show, and so without controls. */
+/** Offers to start a stop again once the reader's work has left its picture with nothing to show, and so without controls. */
 export function WayBack({ scene }: { readonly scene: Scene }): ReactNode {
   const session = useSession();
   const isOpen = useLesson((state) => stopOf(state)?.tasks !== undefined && state.phase !== 'reached');

@@ -8,7 +8,7 @@ import { habitOf, slipOf } from '../../../features/coach/commands.ts';
 import { punctuationSlipOf } from '../../../features/coach/lookalikes.ts';
 import { TEXT } from '../../../features/coach/text.ts';
 import { appliesFile, type Draft, needsApply } from '../../../lessons/tasks/drafts.ts';
-import { TEXT as STEP } from './text.ts';
+import { TEXT as STOP } from './text.ts';
 
 export interface Advice {
   readonly text?: string;
@@ -88,7 +88,7 @@ export function adviceOn(
   if (error && applied && drafts[applied]?.mistake) return { text: TEXT.marked(applied) };
   const ofFile = error && applied && (answer ?? slipOf(line, output));
   if (error && !ofFile && !isAboutCommand && isProgress(task, hint?.when))
-    return /^(curl|wget):/.test(error) ? { text: STEP.tooEarly } : { text: mistake, error };
+    return /^(curl|wget):/.test(error) ? { text: STOP.tooEarly } : { text: mistake, error };
   const waiting = !error && isUnderWay ? TEXT.underWay : undefined;
   if (shortfall && !error && !isAboutCommand) return { text: objectionOf(shortfall, hint) };
   return { text: ofFile || (hint?.text ?? mistake ?? waiting), error };

@@ -36,10 +36,10 @@ export function listenToKeys(session: Session, onFinish: (() => void) | undefine
 }
 
 /**
- * A step in which the reader works is read from its heading on, unless the terminal has taken the keyboard, which is
- * moved later only if its element is gone. In any other step it goes to what leads on. `worked` is the index of such a step.
+ * A stop in which the reader works is read from its heading on, unless the terminal has taken the keyboard, which is
+ * moved later only if its element is gone. In any other stop it goes to what leads on. `worked` is the index of such a stop.
  */
-export function useStepFocus(moment: string, worked: number | false): void {
+export function useStopFocus(moment: string, worked: number | false): void {
   useFocus(worked === false ? moment : '');
   useEffect(() => {
     if (worked !== false && !document.activeElement?.matches('input'))

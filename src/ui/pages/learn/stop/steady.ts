@@ -4,11 +4,11 @@
  */
 import { type RefObject, useEffect } from 'react';
 
-/** `page` holds the column and the picture. Each step begins afresh, and without a step nothing is kept. */
-export function useSteadyPicture(page: RefObject<HTMLElement | null>, step: number | undefined): void {
+/** `page` holds the column and the picture. Each stop begins afresh, and without a stop nothing is kept. */
+export function useSteadyPicture(page: RefObject<HTMLElement | null>, stop: number | undefined): void {
   useEffect(() => {
     const element = page.current;
-    if (element === null || step === undefined) return;
+    if (element === null || stop === undefined) return;
     const release = (): void => element.removeAttribute('data-steady');
     const hear = ({ target }: Event): void => {
       if (!(target instanceof Element)) return;
@@ -20,7 +20,7 @@ export function useSteadyPicture(page: RefObject<HTMLElement | null>, step: numb
       removeEventListener('click', hear, true);
       release();
     };
-  }, [page, step]);
+  }, [page, stop]);
 }
 
 function hold(page: HTMLElement): void {
