@@ -40,6 +40,7 @@ describe('imports below the page', () => {
     ['engine/components/kubelet/step.ts', "import { start } from '../runtime/step.ts';", 'components'],
     ['engine/components/kubelet/step.ts', "type Start = import('../runtime/state').Start;", 'components'],
     ['engine/components/kubelet/step.ts', "import '../../cluster';", 'above'],
+    ['engine/scheduling/cache.ts', "import type { Queue } from '../components/scheduler/queue';", 'above'],
     ['engine/components/apiserver/step.ts', "import { txn } from '../etcd/messages';", 'components'],
     ['engine/api/client/informer.ts', "import type { Put } from '../../components/etcd/state';", 'above'],
     ['engine/kernel/queue.ts', "import type { Pod } from '../api/object';", 'Kubernetes'],

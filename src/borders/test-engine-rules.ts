@@ -10,6 +10,7 @@ const FLOORS = [
   'kernel',
   'api',
   'os',
+  'scheduling',
   'components',
   'setup',
   'packets',
@@ -161,8 +162,6 @@ function whyWrongBetweenFolders(file: string, target: string, isType: boolean): 
     return `a folder that is no floor: use ${FLOORS.join(', ')}`;
   if (height(from, fromInner) < height(to, toInner)) return `${from} may not import ${to}, which lies above it`;
   if (from !== to || fromInner === toInner) return undefined;
-  // Like the real one, the node autoscaler uses the scheduler's filters as a library.
-  if (target === 'engine/components/scheduler/simulation' && file.includes('/cluster-autoscaler/')) return undefined;
   // A component's messages are its interface: others may know their types, and nothing else.
   if (from === 'components' && !(isType && target.endsWith('/messages')))
     return 'components do not import each other; they meet through messages';

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { SchedulerCache } from './cache.ts';
-import { makeProfiles } from './config.ts';
+import { SchedulerCache } from '../../scheduling/cache.ts';
+import { makeProfiles } from '../../scheduling/config.ts';
 import { schedule } from './cycle.ts';
 
 /**

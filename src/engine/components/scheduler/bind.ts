@@ -6,11 +6,11 @@ import { failureOf, patchingStatus, replacing } from '../../api/client/writes.ts
 import { annotated, claimedBy, claimKeyOf, isFullyBound } from '../../api/volume-matching.ts';
 import { SELECTED_NODE } from '../../api/volumes.ts';
 import { cancel, timer } from '../../kernel/types.ts';
+import { isReachable, planClaims } from '../../scheduling/plugins/volume-binding.ts';
+import type { ClaimPlan, StorageCache } from '../../scheduling/storage.ts';
 import type { Binding } from './core.ts';
-import { isReachable, planClaims } from './plugins/volume-binding.ts';
 import type { QueuedPod } from './queue.ts';
 import { ask, record, reportFailure, STATUS_TAG, type Turn } from './report.ts';
-import type { ClaimPlan, StorageCache } from './storage.ts';
 
 /** What comes back with the answer to a binding, or to a write that prepares one. */
 export interface BindTag {

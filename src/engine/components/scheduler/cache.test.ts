@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { Affinity, Node, Pod, TopologySpreadConstraint } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { draw } from '../../kernel/random.ts';
-import { podKeyOf, SchedulerCache } from './cache.ts';
-import { makeProfiles } from './config.ts';
+import { podKeyOf, SchedulerCache } from '../../scheduling/cache.ts';
+import { makeProfiles } from '../../scheduling/config.ts';
 import { schedule } from './cycle.ts';
 
 /** A small world in which nodes and pods come, change and go at random. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { SchedulerCache } from './cache.ts';
-import { makeProfiles, type ProfileConfiguration } from './config.ts';
+import { SchedulerCache } from '../../scheduling/cache.ts';
+import { makeProfiles, type ProfileConfiguration } from '../../scheduling/config.ts';
 import { numFeasibleNodesToFind, schedule } from './cycle.ts';
 import { describeDecision } from './decision.ts';
 

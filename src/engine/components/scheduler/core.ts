@@ -3,16 +3,16 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { objectKey } from '../../api/client/informer.ts';
 import { type Limiter, newLimiter } from '../../api/client/limiter.ts';
 import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
-import { type Nomination, SchedulerCache } from './cache.ts';
-import { makeProfiles, type Profile, type SchedulerConfiguration } from './config.ts';
+import { type Nomination, SchedulerCache } from '../../scheduling/cache.ts';
+import { makeProfiles, type Profile, type SchedulerConfiguration } from '../../scheduling/config.ts';
+import type { ZoneLists } from '../../scheduling/node-order.ts';
+import { missingClaimMessage } from '../../scheduling/plugins/dynamic-resources.ts';
+import { gateMessage } from '../../scheduling/plugins/scheduling-gates.ts';
+import type { ClaimPlan } from '../../scheduling/storage.ts';
+import type { Workload } from '../../scheduling/workloads.ts';
 import { DecisionLog, type RecordedDecision } from './decision.ts';
 import { type EventRecorder, newEventRecorder } from './event-series.ts';
-import type { ZoneLists } from './node-order.ts';
-import { missingClaimMessage } from './plugins/dynamic-resources.ts';
-import { gateMessage } from './plugins/scheduling-gates.ts';
 import { type QueuedPod, SchedulingQueue } from './queue.ts';
-import type { ClaimPlan } from './storage.ts';
-import type { Workload } from './workloads.ts';
 
 /** A pod that counts on its node while the API server is being told. */
 export interface Binding {

@@ -1,12 +1,12 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { SchedulerCache } from './cache.ts';
-import type { Profile } from './config.ts';
+import type { SchedulerCache } from '../../scheduling/cache.ts';
+import type { Profile } from '../../scheduling/config.ts';
+import type { Cycle, Feasible, FilterStatus, Plugin } from '../../scheduling/framework.ts';
+import type { NodeVerdicts } from '../../scheduling/placement-verdicts.ts';
+import { refusalsForNominees, trialOf } from '../../scheduling/trial.ts';
 import type { DecisionTable, ScoreColumn } from './decision.ts';
 import { type Diagnosis, fitErrorMessage, NO_NODES } from './fit-error.ts';
-import type { Cycle, Feasible, FilterStatus, Plugin } from './framework.ts';
-import type { NodeVerdicts } from './placement-verdicts.ts';
 import { type PostFilter, postFilterMessage, preempt } from './preemption.ts';
-import { refusalsForNominees, trialOf } from './trial.ts';
 
 export interface Attempt extends Omit<PostFilter, 'message'> {
   /** The chosen node; undefined when no node would do. */

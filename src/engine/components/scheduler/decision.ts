@@ -1,5 +1,5 @@
 import type { NodeDecision, Preemption, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import type { FilterStatus } from './framework.ts';
+import type { FilterStatus } from '../../scheduling/framework.ts';
 
 /** One attempt as it is kept: columns over nodes, plain data. */
 export interface RecordedDecision {

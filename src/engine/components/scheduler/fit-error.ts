@@ -1,4 +1,4 @@
-import type { FilterStatus } from './framework.ts';
+import type { FilterStatus } from '../../scheduling/framework.ts';
 
 /** Why no node would do. */
 export interface Diagnosis {

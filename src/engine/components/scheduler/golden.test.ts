@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { SchedulerCache } from '../../scheduling/cache.ts';
+import { makeProfiles } from '../../scheduling/config.ts';
 import { agreement } from '../../testing/agreement.ts';
-import { SchedulerCache } from './cache.ts';
-import { makeProfiles } from './config.ts';
 import { schedule } from './cycle.ts';
 import { describeDecision } from './decision.ts';
 

@@ -3,7 +3,7 @@
 import { anyFields, checkShape, configurationIn, type Shape } from '../../os/node/documents.ts';
 import { readOrFail, StartError } from '../../os/node/flags.ts';
 import { clientOf, noteIgnored, type Settings, type Start, securePort } from '../../os/node/start.ts';
-import { DEFAULT_PLUGINS, type ProfileConfiguration, type SchedulerConfiguration } from './config.ts';
+import { DEFAULT_PLUGINS, type ProfileConfiguration, type SchedulerConfiguration } from '../../scheduling/config.ts';
 
 const KIND = 'KubeSchedulerConfiguration';
 const PLUGIN_SET: Shape = {

@@ -1,10 +1,10 @@
 import type { Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
 import { objectKey } from '../../api/client/informer.ts';
 import type { Delta } from '../../api/client/state.ts';
-import { podKeyOf } from './cache.ts';
+import { podKeyOf } from '../../scheduling/cache.ts';
+import { type ClusterEvent, hasNewLabels, isNodeEvent } from '../../scheduling/events.ts';
+import { sameRecord } from '../../scheduling/node-changes.ts';
 import type { SchedulerCore } from './core.ts';
-import { type ClusterEvent, hasNewLabels, isNodeEvent } from './events.ts';
-import { sameRecord } from './node-changes.ts';
 
 /** When and through which message the scheduler learned of something. */
 export interface Moment {

@@ -4,9 +4,10 @@ import { hasFeature } from '../../../model/versions/features.ts';
 import type { Candidate, Preemption } from '../../../model/views/scheduler.ts';
 import { timeOf } from '../../api/time.ts';
 import { isEmptySelector } from '../../api/validation/labels.ts';
-import { type PlacedPod, podKeyOf } from './cache.ts';
+import { type PlacedPod, podKeyOf } from '../../scheduling/cache.ts';
+import type { Cycle, FilterStatus } from '../../scheduling/framework.ts';
+import type { Trial } from '../../scheduling/trial.ts';
 import { type Diagnosis, fitErrorMessage } from './fit-error.ts';
-import type { Cycle, FilterStatus } from './framework.ts';
 
 /** What came of looking for victims. */
 export interface PostFilter {
@@ -16,9 +17,6 @@ export interface PostFilter {
   /** The node that the pod waits for from now on, '' for none; absent when that stays as it is. */
   readonly nominated?: string;
 }
-
-/** What the filters say of a node as the cache has it at this moment. */
-export type Trial = (slot: number) => FilterStatus | undefined;
 
 export const PREEMPTED = 'PreemptionByScheduler';
 const PREFIX = 'preemption:';

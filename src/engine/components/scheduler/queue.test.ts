@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import type { ClusterEvent } from './events.ts';
+import type { ClusterEvent } from '../../scheduling/events.ts';
 import { SchedulingQueue } from './queue.ts';
 
 const podNamed = (name: string, spec: Partial<Pod['spec']> = {}): Pod => ({

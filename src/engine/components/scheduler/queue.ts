@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { without } from '../../api/share.ts';
-import { podKeyOf } from './cache.ts';
-import type { ClusterEvent } from './events.ts';
+import { podKeyOf } from '../../scheduling/cache.ts';
+import type { ClusterEvent } from '../../scheduling/events.ts';
 import { PriorityHeap } from './priority-heap.ts';
 
 /** A pod that waits for a node: plain data, kept in snapshots. */

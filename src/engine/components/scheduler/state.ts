@@ -5,7 +5,7 @@ import type { Credentials } from '../../api/client/messages.ts';
 import type { ClientState, InformerSpec } from '../../api/client/state.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { SchedulerConfiguration } from './config.ts';
+import type { SchedulerConfiguration } from '../../scheduling/config.ts';
 import { newCore, type SchedulerCore } from './core.ts';
 
 /** How the kubelet's static pod starts the process. */

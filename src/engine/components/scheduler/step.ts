@@ -16,6 +16,7 @@ import { klog } from '../../api/client/log-lines.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import { choose } from '../../kernel/choices.ts';
 import { type Body, type Effect, type Env, type Step, timer } from '../../kernel/types.ts';
+import type { Workload } from '../../scheduling/workloads.ts';
 import { type BindTag, bind, bindingAnswered, CLAIMS_TIMER, followClaims, giveUpClaims } from './bind.ts';
 import type { SchedulerCore, Stores } from './core.ts';
 import { type Attempt, schedule } from './cycle.ts';
@@ -25,7 +26,6 @@ import type { QueuedPod } from './queue.ts';
 import { failed, record, reportFailure, STATUS_TAG, type Turn } from './report.ts';
 import type { SchedulerState } from './state.ts';
 import { removeVictims, type VictimTag, victimAnswered } from './victims.ts';
-import type { Workload } from './workloads.ts';
 
 /** What one cycle takes; real ones take from a fraction of a millisecond to a few. */
 const CYCLE_MS = 1;

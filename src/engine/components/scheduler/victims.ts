@@ -3,7 +3,7 @@ import type { Preemption } from '../../../model/views/scheduler.ts';
 import { type Answer, isSuccess } from '../../api/client/messages.ts';
 import { deleting, patchingStatus } from '../../api/client/writes.ts';
 import { toRFC3339 } from '../../api/time.ts';
-import { podKeyOf } from './cache.ts';
+import { podKeyOf } from '../../scheduling/cache.ts';
 import { PREEMPTED } from './preemption.ts';
 import type { QueuedPod } from './queue.ts';
 import { ask, record, STATUS_TAG, type Turn } from './report.ts';

@@ -15,12 +15,7 @@ import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
 import type { FindingFact, NodeRefusal } from '../../../words/facts.ts';
-import {
-  isTolerated,
-  matchesRequiredNodeAffinity,
-  matchesTerm,
-  placementOf,
-} from '../../components/scheduler/placement.ts';
+import { isTolerated, matchesRequiredNodeAffinity, matchesTerm, placementOf } from '../../scheduling/placement.ts';
 import { type Cause, labelsText, nameOf, reachedThrough, titleOf, withDetails } from './cause.ts';
 import { whyNodeFails } from './components.ts';
 import type { Patient } from './container-run.ts';

@@ -1,8 +1,8 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { EtcdEvent, KeyValue } from '../../components/etcd/messages.ts';
-import { nodeAllocatable, podRequests } from '../../components/scheduler/requests.ts';
 import type { SimulatedCluster } from '../../index.ts';
+import { nodeAllocatable, podRequests } from '../../scheduling/requests.ts';
 import { Evictions } from './evictions.ts';
 import { Rollouts } from './rollouts.ts';
 import { fail } from './violation.ts';

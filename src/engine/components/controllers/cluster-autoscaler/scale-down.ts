@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../../model/api/object.ts';
 import type { NodeVerdict } from '../../../../words/cloud-facts.ts';
 import { objectKey } from '../../../api/client/informer.ts';
-import { allocatableOf, requestedBy } from '../../scheduler/simulation.ts';
+import { allocatableOf, requestedBy } from '../../../scheduling/simulation.ts';
 import { Budgets, whyPodBlocks } from './blocking-pods.ts';
 import { type Group, isReady, type Scan } from './groups.ts';
 import { beginRemoval, hasToMove, isLongTerminating, podsToMove } from './removal.ts';

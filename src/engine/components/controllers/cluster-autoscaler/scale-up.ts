@@ -6,7 +6,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { durationMs } from '../../../api/go-duration.ts';
 import { fromRFC3339 } from '../../../api/time.ts';
-import { type Amounts, allocatableOf, requestedBy, type Simulation } from '../../scheduler/simulation.ts';
+import { type Amounts, allocatableOf, requestedBy, type Simulation } from '../../../scheduling/simulation.ts';
 import type { ControllerContext } from '../controller.ts';
 import { backOff, type Group, isBackedOff, isHealthy, type Scan } from './groups.ts';
 import { info, statusEvent, warn } from './report.ts';

@@ -3,7 +3,7 @@
 import type { DaemonSet, Node, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf, controllerReference } from '../../../../model/api/object.ts';
 import { hasEnded } from '../../../../model/pods/pod-status.ts';
-import { Simulation } from '../../scheduler/simulation.ts';
+import { Simulation } from '../../../scheduling/simulation.ts';
 import { type Group, type Scan, upcomingIn } from './groups.ts';
 import { isTemporaryTaint } from './taints.ts';
 

@@ -1,8 +1,8 @@
-import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { objectKey } from '../../api/client/informer.ts';
-import { claimKeyOf, claimKeysOf } from '../../api/volume-matching.ts';
-import { defineTable } from '../../kernel/table.ts';
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { objectKey } from '../api/client/informer.ts';
+import { claimKeyOf, claimKeysOf } from '../api/volume-matching.ts';
+import { defineTable } from '../kernel/table.ts';
 
 /** What a claim that waited for its first consumer gets: a volume that is there or, without one, a new one for the node. */
 export interface ClaimPlan {

@@ -1,4 +1,4 @@
-import type { NodeAffinity as NodeAffinitySpec, NodeSelectorTerm } from '../../../../model/api/generated/types.ts';
+import type { NodeAffinity as NodeAffinitySpec, NodeSelectorTerm } from '../../../model/api/generated/types.ts';
 import { defaultNormalize, type FilterStatus, type Plugin, type PreFilterResult } from '../framework.ts';
 import { matchesRequiredNodeAffinity, matchesTerm } from '../placement.ts';
 

@@ -4,10 +4,10 @@ import type {
   PodAffinityTerm,
   PodSpec,
   TopologySpreadConstraint,
-} from '../../../model/api/generated/types.ts';
-import { controllerOf } from '../../../model/api/object.ts';
-import { agreeIn, deepEqual } from '../../api/share.ts';
-import { claimKeysOf } from '../../api/volume-matching.ts';
+} from '../../model/api/generated/types.ts';
+import { controllerOf } from '../../model/api/object.ts';
+import { agreeIn, deepEqual } from '../api/share.ts';
+import { claimKeysOf } from '../api/volume-matching.ts';
 import { keyOfTolerations, type Placement, placementOf } from './placement.ts';
 import { type PodRequests, podRequests } from './requests.ts';
 import {

@@ -1,5 +1,5 @@
-import type { LabelSelector } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { LabelSelector } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import type { PodShape } from './pod-shape.ts';
 import {
   bothSelectors,

@@ -1,5 +1,5 @@
-import type { ContainerImage, Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
-import { objectKey } from '../../api/client/informer.ts';
+import type { ContainerImage, Node, Pod, PodDisruptionBudget } from '../../model/api/generated/types.ts';
+import { objectKey } from '../api/client/informer.ts';
 import { PodCounter, TopologyIndex } from './counters.ts';
 import { type CountedPod, LabelGroups } from './label-groups.ts';
 import { sameImages, sameRecord, sameTaints } from './node-changes.ts';

@@ -1,4 +1,4 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { SchedulerCache } from '../cache.ts';
 import type { DomainTable, PodCounter } from '../counters.ts';
 import { hasNewLabels, nodeChanges } from '../events.ts';

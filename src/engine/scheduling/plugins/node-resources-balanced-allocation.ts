@@ -1,4 +1,4 @@
-import { hasFeature } from '../../../../model/versions/features.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
 import { CPU_AND_MEMORY, type ResourceColumn, type ResourceWeight, resourceColumn } from './node-resources.ts';
 

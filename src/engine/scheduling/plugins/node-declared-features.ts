@@ -1,4 +1,4 @@
-import type { Node } from '../../../../model/api/generated/types.ts';
+import type { Node } from '../../../model/api/generated/types.ts';
 import { nodeChanges } from '../events.ts';
 import type { FilterStatus, Plugin } from '../framework.ts';
 

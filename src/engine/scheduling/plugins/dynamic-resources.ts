@@ -1,4 +1,4 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { Plugin } from '../framework.ts';
 import type { StorageCache } from '../storage.ts';
 

@@ -1,7 +1,7 @@
-import type { LabelSelector } from '../../../model/api/generated/types.ts';
-import { type Labels, matches, type Requirement, selectorOf } from '../../../model/api/selectors.ts';
+import type { LabelSelector } from '../../model/api/generated/types.ts';
+import { type Labels, matches, type Requirement, selectorOf } from '../../model/api/selectors.ts';
 
-export type { Labels } from '../../../model/api/selectors.ts';
+export type { Labels } from '../../model/api/selectors.ts';
 
 /** A label selector ready for matching: the requirements are ANDed, and `key` is equal for equal selectors. */
 export interface Selector {

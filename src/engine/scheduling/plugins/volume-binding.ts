@@ -4,12 +4,12 @@ import type {
   PersistentVolumeClaim,
   Pod,
   StorageClass,
-} from '../../../../model/api/generated/types.ts';
-import { isControlledBy } from '../../../../model/api/object.ts';
-import { compareQuantities } from '../../../../model/api/quantity.ts';
-import { objectKey } from '../../../api/client/informer.ts';
-import { claimKeysOf, isFullyBound, UNCLAIMED, volumesFor } from '../../../api/volume-matching.ts';
-import { claimNameOf, classNameOf, requestOf, SELECTED_NODE } from '../../../api/volumes.ts';
+} from '../../../model/api/generated/types.ts';
+import { isControlledBy } from '../../../model/api/object.ts';
+import { compareQuantities } from '../../../model/api/quantity.ts';
+import { objectKey } from '../../api/client/informer.ts';
+import { claimKeysOf, isFullyBound, UNCLAIMED, volumesFor } from '../../api/volume-matching.ts';
+import { claimNameOf, classNameOf, requestOf, SELECTED_NODE } from '../../api/volumes.ts';
 import { type ClusterEvent, nodeChanges } from '../events.ts';
 import type { FilterStatus, Plugin } from '../framework.ts';
 import { matchesTerm } from '../placement.ts';

@@ -5,8 +5,8 @@ import type {
   PodSpec,
   Taint,
   Toleration,
-} from '../../../model/api/generated/types.ts';
-import { isFulfilled } from '../../../model/api/selectors.ts';
+} from '../../model/api/generated/types.ts';
+import { isFulfilled } from '../../model/api/selectors.ts';
 
 export interface PreferredTerm {
   readonly weight: number;

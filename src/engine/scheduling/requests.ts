@@ -1,5 +1,5 @@
-import type { Container, PodSpec } from '../../../model/api/generated/types.ts';
-import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
+import type { Container, PodSpec } from '../../model/api/generated/types.ts';
+import { bytes, cpuMillis } from '../../model/api/quantity.ts';
 
 type ResourceList = Readonly<Record<string, string>>;
 

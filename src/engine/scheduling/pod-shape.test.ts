@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Pod, PodSpec } from '../../../model/api/generated/types.ts';
-import { affinityTo } from '../controllers/daemonset/placement.ts';
+import type { Pod, PodSpec } from '../../model/api/generated/types.ts';
+import { affinityTo } from '../components/controllers/daemonset/placement.ts';
 import { PodShapes } from './pod-shape.ts';
 
 const container = { name: 'c', image: 'nginx' };

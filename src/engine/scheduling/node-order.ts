@@ -1,4 +1,4 @@
-import type { Node } from '../../../model/api/generated/types.ts';
+import type { Node } from '../../model/api/generated/types.ts';
 
 /** Nodes by zone, zones in first-seen order, nodes in the order added: plain data, kept in snapshots. */
 export type ZoneLists = { zone: string; nodes: string[] }[];

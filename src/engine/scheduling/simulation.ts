@@ -1,5 +1,5 @@
-import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { podKeyOf, SchedulerCache } from './cache.ts';
 import { makeProfiles, type Profile } from './config.ts';
 import { nodeAllocatable, podRequests } from './requests.ts';

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
 import type { SchedulerCache } from './cache.ts';
 import type { ClusterEvent } from './events.ts';
 import type { Placement } from './placement.ts';

@@ -1,4 +1,4 @@
-import type { ContainerImage, Taint } from '../../../model/api/generated/types.ts';
+import type { ContainerImage, Taint } from '../../model/api/generated/types.ts';
 
 type TextRecord = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import { claimKeysOf } from '../../../api/volume-matching.ts';
-import { classNameOf, DISK_DRIVER, DISKS_PER_MACHINE } from '../../../api/volumes.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { claimKeysOf } from '../../api/volume-matching.ts';
+import { classNameOf, DISK_DRIVER, DISKS_PER_MACHINE } from '../../api/volumes.ts';
 import type { FilterStatus, Plugin } from '../framework.ts';
 import type { StorageCache } from '../storage.ts';
 

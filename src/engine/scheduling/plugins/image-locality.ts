@@ -1,4 +1,4 @@
-import { hasFeature } from '../../../../model/versions/features.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
 
 const MIB = 1024 * 1024;

@@ -1,4 +1,4 @@
-import type { Node } from '../../../../model/api/generated/types.ts';
+import type { Node } from '../../../model/api/generated/types.ts';
 import type { SchedulerCache } from '../cache.ts';
 import { nodeChanges } from '../events.ts';
 import { type Feasible, type FilterStatus, MAX_NODE_SCORE, type Plugin } from '../framework.ts';

@@ -1,4 +1,4 @@
-import { type Feature, hasFeature } from '../../../model/versions/features.ts';
+import { type Feature, hasFeature } from '../../model/versions/features.ts';
 import type { Plugin } from './framework.ts';
 import { LocalScores, type WeightedPlugin } from './local-scores.ts';
 import { PlacementVerdicts } from './placement-verdicts.ts';

@@ -1,8 +1,10 @@
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 import { podKeyOf } from './cache.ts';
 import type { Profile } from './config.ts';
 import type { Cycle, FilterStatus } from './framework.ts';
-import type { Trial } from './preemption.ts';
+
+/** What the filters say of a node as the cache has it at this moment. */
+export type Trial = (slot: number) => FilterStatus | undefined;
 
 /**
  * Tries one node with the pods that wait for it and without them: they may take its room, and they may never come.

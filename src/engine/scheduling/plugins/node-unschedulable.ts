@@ -1,4 +1,4 @@
-import type { Taint } from '../../../../model/api/generated/types.ts';
+import type { Taint } from '../../../model/api/generated/types.ts';
 import { hasNewTolerations } from '../events.ts';
 import type { FilterStatus, Plugin } from '../framework.ts';
 import { isTolerated } from '../placement.ts';

@@ -1,4 +1,4 @@
-import type { Pod, TopologySpreadConstraint } from '../../../../model/api/generated/types.ts';
+import type { Pod, TopologySpreadConstraint } from '../../../model/api/generated/types.ts';
 import type { SchedulerCache } from '../cache.ts';
 import type { DomainTable, TopologyIndex } from '../counters.ts';
 import { hasNewLabels, hasNewTolerations, nodeChanges } from '../events.ts';

@@ -1,5 +1,5 @@
-import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { deepEqual } from '../../api/share.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
+import { deepEqual } from '../api/share.ts';
 import { sameRecord, sameTaints } from './node-changes.ts';
 import { keyOfTolerations } from './placement.ts';
 

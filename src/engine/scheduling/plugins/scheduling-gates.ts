@@ -1,4 +1,4 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 
 /**
  * Why a pod may not enter the active queue yet; undefined when nothing holds it.

@@ -1,4 +1,4 @@
-import { claimKeysOf } from '../../../api/volume-matching.ts';
+import { claimKeysOf } from '../../api/volume-matching.ts';
 import type { FilterStatus, Plugin } from '../framework.ts';
 import { mayHelpVolumes } from './volume-binding.ts';
 
