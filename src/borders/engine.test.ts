@@ -65,7 +65,8 @@ describe('imports below the page', () => {
     ['engine/api/kinds/job.ts', "import { meaningOf } from '../../observe/message-types/index.ts';", 'above'],
     ['engine/api/lists.ts', "import { why } from '../observe/why.ts';", 'api'],
     ['engine/components/kubelet/step.ts', "import { why } from '../../observe/why.ts';", 'above'],
-    ['lessons/course/course.ts', "import type { Fault } from '../../engine/cluster.ts';", 'reader'],
+    ['lessons/course/course.ts', "import type { Fault } from '../../engine/cluster.ts';", 'in the worker'],
+    ['lessons/read/read.ts', "import { readYaml } from '../../engine/api/read-yaml.ts';", 'in the worker'],
     ['lessons/read/read.ts', "import { post } from '../../worker/host.ts';", 'lessons'],
   ])('a wrong import in %s is seen: %s', (file, source, reason) => {
     const found = wrongImports(whyWrong, file, source);

@@ -32,9 +32,6 @@ export const LESSONS_IN_WORKER = ['mark', 'play', 'prove', 'review', 'grade', 'd
   (folder) => `lessons/${folder}`,
 );
 
-/** It checks a lesson against the engine's own tables. */
-const LESSON_READER = 'lessons/read/read.ts';
-
 /** The worker knows lessons, imports and drills only as the parts that answer its calls. */
 const SERVICES = ['lessons/playing', 'lessons/teaching', 'own-app/import/index', 'own-app/play/index'];
 
@@ -101,8 +98,7 @@ function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
 function whyWrongInLessons(file: string, arrow: Import): string | undefined {
   const { target } = arrow;
   if (isAmong(withoutEnding(file), ...LESSONS_IN_WORKER)) return whyWrongAboveEngine(arrow, ['lessons', 'runs']);
-  if (isAmong(target, 'engine', ...LESSONS_IN_WORKER))
-    return file === LESSON_READER ? undefined : 'only the reader of lessons knows the engine';
+  if (isAmong(target, 'engine', ...LESSONS_IN_WORKER)) return 'only what runs in the worker knows the engine';
   return target === undefined ||
     isAmong(target, 'lessons', 'runs/schema', 'model', 'words', 'languages/en', 'scene/kit', 'replay')
     ? undefined

@@ -1,10 +1,16 @@
-import { readYaml } from '../../engine/api/read-yaml.ts';
-import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
 import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
 import { type Complaint, complaintsOf } from '../../runs/schema/check.ts';
 import { typeOf } from '../../runs/schema/forms.ts';
-import { type Mistake, mistakeAt, mistakesIn, notYaml, ofCluster, spelledOut } from '../../runs/schema/read.ts';
+import {
+  documentsIn,
+  type Mistake,
+  mistakeAt,
+  mistakesIn,
+  ofCluster,
+  ofFault,
+  spelledOut,
+} from '../../runs/schema/read.ts';
 import { TEXT } from '../../runs/schema/text.ts';
 import {
   type Control,
@@ -26,9 +32,9 @@ export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly M
 /** Reads the text of a lesson file; those of the `examples` that it applies by name become files of its own. */
 export function readLesson(text: string, examples: Files = {}): Read {
   if (text.length > MAX_LESSON_BYTES) return wrong(1, TEXT.tooLong(MAX_LESSON_BYTES));
-  const { documents, mistake } = readYaml(text);
-  if (mistake !== undefined) return { mistakes: [notYaml(mistake)] };
-  const [document, second] = documents;
+  const read = documentsIn(text);
+  if ('mistakes' in read) return read;
+  const [document, second] = read.documents;
   const lesson = document?.value as Lesson;
   if (document === undefined || typeOf(lesson) !== 'object' || !(lesson.lesson ?? lesson.stops))
     return wrong(1, TEXT.noLesson);
@@ -168,11 +174,5 @@ function ofStep(step: Step, files: Files): string | undefined {
   if ('apply' in step && !/:/.test(step.apply) && !Object.hasOwn(files, step.apply)) return TEXT.noFile(step.apply);
   const badName = 'write' in step ? Object.keys(step.write).find((name) => !isFileName(name)) : undefined;
   if (badName !== undefined) return TEXT.fileName(badName);
-  try {
-    if ('break' in step) completed(step.break);
-    return undefined;
-  } catch (error) {
-    if (error instanceof FaultError) return `${error.message}.`;
-    throw error;
-  }
+  return 'break' in step ? ofFault(step.break) : undefined;
 }

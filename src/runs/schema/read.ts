@@ -1,7 +1,9 @@
 /** What the readers of lessons, figures and labs share: from a YAML text and its schema to a value, or to mistakes by line. */
 import { readYaml } from '../../engine/api/read-yaml.ts';
 import { lineOfField, type YamlDocument } from '../../engine/api/yaml.ts';
+import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
+import type { Fault } from '../../model/state/faults.ts';
 import type { ClusterOptions } from '../../model/state/options.ts';
 import type { TextMistake } from '../../model/text/mistake.ts';
 import { VERSION } from './actions.ts';
@@ -27,13 +29,20 @@ export function readAgainst<Value extends { readonly cluster?: ClusterOptions }>
   schema: Schema,
   name: string,
 ): { readonly value: Value } | { readonly mistakes: readonly Mistake[] } {
-  const { documents, mistake } = readYaml(text);
-  if (mistake !== undefined) return { mistakes: [notYaml(mistake)] };
-  const given = documents[0]?.value ?? null;
+  const read = documentsIn(text);
+  if ('mistakes' in read) return read;
+  const given = read.documents[0]?.value ?? null;
   const ofForm = [...complaintsOf(given, schema, '', name)];
   const value = (ofForm.length > 0 ? {} : spelledOut(given, schema)) as Value;
   const mistakes = mistakesIn({ value, line: 1, text }, [...ofForm, ...ofCluster(value.cluster)]);
   return mistakes.length === 0 ? { value } : { mistakes };
+}
+
+export function documentsIn(
+  text: string,
+): { readonly documents: readonly YamlDocument[] } | { readonly mistakes: readonly Mistake[] } {
+  const { documents, mistake } = readYaml(text);
+  return mistake === undefined ? { documents } : { mistakes: [notYaml(mistake)] };
 }
 
 /** The line of a text in which a field such as `stops[2].until` stands. */
@@ -41,7 +50,7 @@ export const lineIn = (text: string, path: string): number => lineOfField({ valu
 
 export const mistakeAt = (line: number, what: string): Mistake => ({ line, message: TEXT.at(line, what), what });
 
-export const notYaml = ({ line, cause, isCertain }: TextMistake): Mistake =>
+const notYaml = ({ line, cause, isCertain }: TextMistake): Mistake =>
   mistakeAt(line, TEXT.notYaml(cause, isCertain === true));
 
 export const mistakesIn = (document: YamlDocument, complaints: readonly Complaint[]): Mistake[] =>
@@ -64,5 +73,16 @@ export function* ofCluster(cluster: ClusterOptions = {}): Generator<Complaint> {
     checkOptions(cluster);
   } catch (error) {
     yield ['cluster', `${(error as Error).message}.`];
+  }
+}
+
+/** What the engine would refuse a fault for in any cluster. */
+export function ofFault(fault: Fault): string | undefined {
+  try {
+    completed(fault);
+    return undefined;
+  } catch (error) {
+    if (error instanceof FaultError) return `${error.message}.`;
+    throw error;
   }
 }
