@@ -60,6 +60,7 @@ describe('imports between the layers', () => {
   it.each([
     ['figures/record.ts', 'server/commands/files', 'figures may not import server'],
     ['lessons/walk/walk.ts', 'client/client', 'lessons may not import client'],
+    ['client/client.ts', 'ui/session/session', 'client may not import ui'],
     ['engine/testing/stories.ts', 'ui/features/examples/index', 'engine may not import ui'],
     ['scene/map/test-claims.ts', 'engine/index', 'scene may not import engine'],
     ['ui/pages/lab/panel/open.tsx', 'ui/pages/embed/element', 'lab may not import embed'],

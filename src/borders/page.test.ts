@@ -46,14 +46,13 @@ describe('imports of the page', () => {
     ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
     ['ui/features/health/Status.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
-    ['client/stepper.ts', "import type { Session } from '../ui/session/session.ts';", 'client may not import the page'],
     ['replay/mirror/mirror.ts', "import { stepper } from '../stepper.ts';", 'the mirror knows only'],
     ['ui/session/story.ts', "import { mark } from '../../lessons/mark/tasks.ts';", 'marked in the worker'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';", 'engine'],
     ['ui/features/terminal.tsx', "import { commandLineOf } from '../../engine/inputs/acts/acts.ts';", 'engine'],
-    ['scene/pods.ts', "type Kubelet = import('../engine/components/kubelet/state.ts').KubeletState;", 'engine'],
+    ['scene/pods.ts', "type Kubelet = import('../engine/components/kubelet/state.ts').KubeletState;", 'a scene'],
   ])('a wrong import in %s is seen: %s', (file, source, reason) => {
     const found = wrongImports(whyWrong, file, source);
     expect(found).toHaveLength(1);
@@ -122,7 +121,7 @@ const SHARED = [
   'classroom',
   'languages/en',
 ];
-const BELOW_LESSONS = ['replay', 'client', 'labs', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
+const BELOW_LESSONS = ['client', 'labs', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
 
 function whyWrongInUi(file: string, target: string): string | undefined {
   const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1]);
@@ -134,15 +133,10 @@ function whyWrongInUi(file: string, target: string): string | undefined {
 }
 
 function whyWrong(file: string, { specifier, target }: Import): string | undefined {
-  if (
-    isIn(file, 'scene') &&
-    specifier !== 'lucide' &&
-    !isAmong(target, 'scene', 'model', 'words', 'languages/en', 'engine')
-  )
+  if (isIn(file, 'scene') && specifier !== 'lucide' && !isAmong(target, 'scene', 'model', 'words', 'languages/en'))
     return 'a scene imports only the model and words';
   if (isAmong(file, 'client', 'replay') && /^react|\.tsx$/.test(specifier)) return 'the client needs no React';
   if (target === undefined) return undefined;
-  if (isIn(file, 'client') && isIn(target, 'ui')) return 'the client may not import the page';
   if (isIn(file, 'replay/mirror') && !isAmong(target, 'replay/mirror', 'model'))
     return 'the mirror knows only the model';
   if (isIn(file, 'client') && isAmong(target, 'worker', 'figures')) return undefined;
