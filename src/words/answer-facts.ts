@@ -51,19 +51,8 @@ export type PodEnd =
   | 'failed'
   | 'other';
 
-/** The findings that say why no node takes a pod. An answer that has no room for one of them names it in a few words. */
-export type Obstacle =
-  | 'request-too-large'
-  | 'no-room'
-  | 'no-node-selected'
-  | 'no-node-affine'
-  | 'nodes-cordoned'
-  | 'nodes-tainted'
-  | 'kept-apart'
-  | 'kept-out'
-  | 'kept-together'
-  | 'spread-unmet'
-  | 'host-port-taken';
+/** The finding that says why no node takes a pod. An answer that has no room for it names it in a few words. */
+export type Obstacle = FindingFact['say'];
 
 /** What has stopped failed requests. With `isMostly`, a good part of them has failed for other reasons. */
 export type RequestCause = { isMostly?: true } & (

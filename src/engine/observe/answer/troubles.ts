@@ -135,6 +135,7 @@ function troubleOf(phase: Phase, app: App, pod: Pod): Trouble[] {
   ];
 }
 
+/** The findings that say why no node takes a pod. */
 const OBSTACLES: readonly Obstacle[] = [
   'request-too-large',
   'no-room',
