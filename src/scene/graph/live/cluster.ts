@@ -26,8 +26,8 @@ const MOST_NODES = 6;
 
 export function clusterBlocks(context: AppsContext): Blocks {
   const { state, focus, hasControls, shows } = context;
-  const isLesson = focus.only !== undefined && includes(focus, 'context') && !isFar(focus);
-  const isShown = (id: string, part = id): boolean => (isLesson && shows(part)) || isWanted(context, id);
+  const showsListed = focus.only !== undefined && includes(focus, 'context') && !isFar(focus);
+  const isShown = (id: string, part = id): boolean => (showsListed && shows(part)) || isWanted(context, id);
   const paintOf = (id: string, isBad = false): Paint => ({ ...CARD, ...emphasisOf(context, id, isBad) });
   const kubectl: Behaviour = {
     id: 'kubectl',

@@ -28,19 +28,15 @@ export interface Note {
   readonly share?: number;
 }
 
-export function titleOf({
-  type,
-  object,
-  isSystem,
-  namespace,
-  title,
-  pods,
-  apps,
-}: Row): readonly [kind: string, name: string] {
+/** The row of a lone pod has that pod's name, unless `namesPod` is false. */
+export function titleOf(
+  { type, object, isSystem, namespace, title, pods, apps }: Row,
+  namesPod = true,
+): readonly [kind: string, name: string] {
   if (title) return title;
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
   // A phone may have no room for the name beside the pod.
-  const isLonePod = apps.length === 1 && !isSystem;
+  const isLonePod = namesPod && apps.length === 1 && !isSystem;
   if (type !== 'bare-pods' || isLonePod) return [object.kind, object.metadata.name];
   return ['', pods.every((pod) => controllerOf(pod)?.kind === 'Node') ? TEXT.staticPods : TEXT.barePods];
 }

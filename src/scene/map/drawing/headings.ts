@@ -212,8 +212,7 @@ function withCalls({ contents }: MapDrawing, row: PlacedRow, status: Note): Note
 
 function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | undefined): string[] {
   // A screen reader finds a lone pod's name on the pod itself.
-  const isUnnamed = row.type === 'bare-pods' && !row.isSystem && !row.title && row.services.length === 0;
-  const [kind, name] = isUnnamed ? ['', TEXT.barePods] : titleOf(row);
+  const [kind, name] = titleOf(row, row.services.length > 0);
   const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
   for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
   const called = calledBy(contents, row);
