@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countsAsTyped } from '../../model/steps/typed-line.ts';
+import { countsAsTyped } from '../../model/released/typed-line.ts';
 import { hasFields } from '../../runs/steps/fields.ts';
 
 it.each([

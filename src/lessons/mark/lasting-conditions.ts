@@ -3,8 +3,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { stringsIn } from '../../model/api/unvalidated.ts';
+import { seemsToChange } from '../../model/released/typed-line.ts';
 import { type Condition, hasMeasure, leavesOf } from '../../model/steps/conditions.ts';
-import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
 import { ownObjectsOf } from '../../runs/steps/own-objects.ts';

@@ -3,10 +3,10 @@
 import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
+import { seemsToChange } from '../../model/released/typed-line.ts';
 import { type Condition, isTriedInCopy } from '../../model/steps/conditions.ts';
 import { unlessStuck } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
-import { seemsToChange } from '../../model/steps/typed-line.ts';
 import { secondsAnswered } from '../../runs/steps/counting.ts';
 import { valuesAt } from '../../runs/steps/fields.ts';
 import { performerInCopy, type StepHost } from '../../runs/steps/performer.ts';

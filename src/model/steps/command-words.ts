@@ -91,3 +91,5 @@ export function isRunOf(argv: readonly string[], wanted: string, later: readonly
 
 /** A condition may ask for several commands in one line, such as `kubectl get pods | grep web`. */
 export const partsOf = (wanted: string): string[] => wanted.split(/\s[|&]+\s|;\s/).filter((part) => part.trim() !== '');
+
+export const unquoted = (text: string): string => text.replace(/['"\\]/g, '');

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { seemsToRun } from '../../model/released/typed-line.ts';
 import type { Conditions, Where } from '../../model/steps/conditions.ts';
-import { seemsToRun } from '../../model/steps/typed-line.ts';
 import { hasFields } from './fields.ts';
 import { Performer, stepHostOf } from './performer.ts';
 import { Watch } from './watch.ts';

@@ -3,7 +3,7 @@
 import { parseImageReference } from '../../engine/cluster.ts';
 import { compareQuantities, parseQuantity } from '../../model/api/quantity.ts';
 import type { FieldTest, Range, Scalar, Where } from '../../model/steps/conditions.ts';
-import { containsAll } from '../../model/steps/typed-line.ts';
+import { containsAll } from '../../model/steps/printed-lines.ts';
 
 export function isWithin(value: number, range: Range = '1..'): boolean {
   if (typeof range === 'number') return value === range;

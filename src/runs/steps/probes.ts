@@ -3,7 +3,7 @@
 import type { SimulatedCluster, TestedRequest } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import { containsAll } from '../../model/steps/typed-line.ts';
+import { containsAll } from '../../model/steps/printed-lines.ts';
 import { podsOf } from './counting.ts';
 import { isWithin } from './fields.ts';
 import { startTrialPod } from './trial-pod.ts';

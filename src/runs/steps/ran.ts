@@ -2,10 +2,9 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { RanCommand, RanLine } from '../../model/protocol/ran-line.ts';
-import { isClient, isRunOf, partsOf } from '../../model/steps/command-words.ts';
+import { isClient, isRunOf, partsOf, unquoted } from '../../model/steps/command-words.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
-import { isDryRunLine, PLAIN_ERROR } from '../../model/steps/printed-lines.ts';
-import { containsAll, unquoted } from '../../model/steps/typed-line.ts';
+import { containsAll, isDryRunLine, PLAIN_ERROR } from '../../model/steps/printed-lines.ts';
 import { ranLinesSince, type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
 
 /** A command that goes on, such as a watch, counts once it has had this long to fail. */

@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { sum } from '../../model/lists.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
 import { type LineSummary, summaryOf } from '../../model/protocol/ran-line.ts';
+import { countsAsTyped } from '../../model/released/typed-line.ts';
 import {
   type Condition,
   type Conditions,
@@ -11,7 +12,6 @@ import {
   type Measure,
 } from '../../model/steps/conditions.ts';
 import { commandLine, outputLine, type PrintedLine } from '../../model/steps/printed-lines.ts';
-import { countsAsTyped } from '../../model/steps/typed-line.ts';
 import {
   appsOf,
   ask,

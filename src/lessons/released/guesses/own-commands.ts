@@ -1,9 +1,9 @@
 /** Keeps a lesson without `rules` playable whose own commands met `ran` only under the old rules, as a dry run did. */
 
-import { isRunOf, partsOf } from '../../../model/steps/command-words.ts';
+import { countsAsTyped, PRINTS_ITS_WORDS, pipelinesOf } from '../../../model/released/typed-line.ts';
+import { isRunOf, partsOf, unquoted } from '../../../model/steps/command-words.ts';
 import type { Condition } from '../../../model/steps/conditions.ts';
 import type { Step } from '../../../model/steps/steps.ts';
-import { countsAsTyped, PRINTS_ITS_WORDS, pipelinesOf, unquoted } from '../../../model/steps/typed-line.ts';
 import { withExercises } from '../../format/exercises.ts';
 import type { Lesson, Stop } from '../../format/lesson.ts';
 import { ownStepsOf } from '../../format/named-files.ts';

@@ -2,9 +2,9 @@
  * Judges a command by the text of the line that was typed, and of what the terminal showed then. `literal` and
  * `guessesChanges` ask for that. Hand-ins depend on it, so it must not change.
  */
-import { commandWordsOf, hasWords } from './command-words.ts';
-import type { Condition } from './conditions.ts';
-import { isDryRunLine, PLAIN_ERROR } from './printed-lines.ts';
+import { commandWordsOf, hasWords, unquoted } from '../steps/command-words.ts';
+import type { Condition } from '../steps/conditions.ts';
+import { containsAll, isDryRunLine, PLAIN_ERROR } from '../steps/printed-lines.ts';
 
 interface Typed {
   readonly line: string;
@@ -13,9 +13,6 @@ interface Typed {
 
 const ERROR =
   /^(error|Unable to connect|The connection to the server|The .* is invalid|command terminated with|Failed to \w+ \S+\.service|\w+: (cannot|can't|Could not)|curl: \(\d+)\b|: command not found$/im;
-
-export const containsAll = (text: string, wanted: Condition['contains'] = []): boolean =>
-  [wanted].flat().every((part) => text.includes(String(part)));
 
 export function countsAsTyped(command: Typed, condition: Condition): boolean {
   const { ran = '', contains, strict } = condition;
@@ -62,8 +59,6 @@ export function pipelinesOf(line: string): string[][] {
   }
   return pipelines;
 }
-
-export const unquoted = (text: string): string => text.replace(/['"\\]/g, '');
 
 const DRY_RUN = /\s--dry[-_]run(?!=(none|false)\b)/;
 const HELP = /\s--help(?!=false)|\b(k|kubectl|helm|kubeadm|crictl|systemctl)\s+(help|(.*\s)?-h)(\s|=true|$)/;
