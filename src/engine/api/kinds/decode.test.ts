@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { VERSIONS } from '../../../model/versions/releases.ts';
 import refusals from '../../testdata/golden/refusals-v1.35.json';
+import { hasSchema } from '../schema.ts';
 import { decode } from './decode.ts';
-import { kindAt, kindOf } from './index.ts';
+import { isServedBy, KINDS, kindAt, kindOf } from './index.ts';
 
 interface Refusal {
   method: string;
@@ -132,7 +134,13 @@ describe('what a stored object shows', () => {
     expect(second.object.metadata).toBe(first.object.metadata);
   });
 
-  test('every kind has a schema', () => {
+  test.each(VERSIONS)('every stored kind of %s has a schema', (version) => {
+    const stored = KINDS.filter((kind) => isServedBy(version, kind));
+    const lacking = stored.filter(({ kind, struct = kind }) => !hasSchema(struct, version));
+    expect(lacking.map(({ kind }) => kind)).toEqual([]);
+  });
+
+  test('a Lease without a spec gets an empty one', () => {
     expect(
       decode(kindOf({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease' })!, { metadata: { name: 'l' } }),
     ).toEqual({

@@ -288,7 +288,7 @@ describe('rolling updates keep their bounds', () => {
     );
   });
 
-  test('a scale in mid-rollout keeps the sum and the proportions', () => {
+  test('a scale in mid-rollout stays within the surge, and scaling up empties no ReplicaSet', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 30 }), fc.nat(40), fc.nat(10), (from, to, ready) => {
         const cluster = newCluster();
