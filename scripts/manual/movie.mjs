@@ -11,6 +11,8 @@ const MOST_BYTES = 2_000_000;
 const WINDOW = { width: 1200, height: 720 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
+/** The film ends on an answer of up to 40 words. */
+const ANSWER_MS = 8_000;
 const STORY_MS = 180_000;
 
 /** The page tells the story by itself. */
@@ -65,7 +67,7 @@ try {
   const encoder = await createEncoder({ canvas: WINDOW, getImageData: () => pixels });
   for (const [i, { png, at }] of frames.entries()) {
     pixels = await pixelsOf(page, png);
-    await encoder.add((frames[i + 1]?.at ?? at + READING_MS) - at);
+    await encoder.add((frames[i + 1]?.at ?? at + ANSWER_MS) - at);
   }
   const gif = Buffer.from(await (await encoder.finish()).arrayBuffer());
   if (gif.length > MOST_BYTES) throw new Error(`The picture has ${gif.length} bytes, more than ${MOST_BYTES}.`);

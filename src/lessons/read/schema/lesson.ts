@@ -51,7 +51,7 @@ const STOP = fields(
     ),
     intro: sentence('The text that is shown before the actions.', 800),
     introIf: conditions('Unless this holds when the stop begins, Learn marks the intro as what was planned.'),
-    bullets: list('Lines for a slide without a picture, such as an agenda.', sentence('A line.', 160), 1, 8),
+    bullets: list('Lines for a stop without a picture, such as an agenda.', sentence('A line.', 160), 1, 8),
     docker: sentence('One sentence that relates the idea to Docker. Learn shows it below the intro.', 240),
     cook: fields('Learn draws the troublemaker of its course above the tasks.', {
       taunt: sentence('What he says while they are open.', 120),
