@@ -1,4 +1,5 @@
 import type { Beat } from '../../model/protocol/story.ts';
+import { type Line, tellsAct } from './story-lines.ts';
 
 /** Real time of a burst, however many steps it has. */
 export const BURST_MS = 2_400;
@@ -29,18 +30,40 @@ export class Burst {
   readonly head: number;
   /** Virtual time at which the reader's action has been written, once that is known. */
   writtenAt: number | undefined;
+  private readonly line: Line;
   private readonly since: number;
   private leftMs = BURST_MS;
   private ageMs = 0;
   private stoodMs = 0;
 
-  constructor(head: number, since: number) {
+  constructor(line: Line, head: number, since: number) {
+    this.line = line;
     this.head = head;
     this.since = since;
   }
 
-  get isYoung(): boolean {
-    return this.ageMs < SHORTEST_MS;
+  /** Whether the step after this place is known to belong to the burst. */
+  goesOnFrom(place: number): boolean {
+    const next = this.line.beats[place + 1];
+    return next !== undefined && this.takes(next) && !this.standsAtFault(place);
+  }
+
+  /** Whether a step after this place, of which none is known yet, could belong to the burst. */
+  mayGoOnFrom(place: number): boolean {
+    return this.line.beats[place + 1] === undefined && !this.standsAtFault(place);
+  }
+
+  /** A burst that reaches a wait at once would only flash its sentence. */
+  lingersAt(place: number): boolean {
+    return this.ageMs < SHORTEST_MS && place > this.head && this.line.beats[place + 1] !== undefined;
+  }
+
+  /** A fault that the cluster takes long to get over leaves the time to read its sentence. */
+  private standsAtFault(place: number): boolean {
+    const { beats, isWhole } = this.line;
+    const beat = beats[place];
+    if (beat === undefined || place !== this.head || !tellsAct(beat)) return false;
+    return !isWhole || beats.some(followsWait);
   }
 
   takes(beat: Beat): boolean {
@@ -52,10 +75,11 @@ export class Burst {
     return this.stoodMs >= PATIENCE_MS && quietMs >= WAIT_MS;
   }
 
-  /** Real time for the first of the steps that are still to come. */
-  shareOf(coming: readonly Beat[], isWhole: boolean): number {
+  /** Real time for the step at this place. */
+  shareOf(place: number): number {
+    const coming = this.line.beats.slice(place);
     const end = coming.findIndex((beat) => !this.takes(beat));
-    const steps = end >= 0 ? end : coming.length + (isWhole ? 0 : UNKNOWN_STEPS);
+    const steps = end >= 0 ? end : coming.length + (this.line.isWhole ? 0 : UNKNOWN_STEPS);
     const [least, most] = STEP_MS;
     return Math.min(most, Math.max(least, this.leftMs / Math.max(1, steps)));
   }

@@ -5,7 +5,8 @@ import type { History } from '../../runs/history/history.ts';
 import { FastForward } from './fast-forward.ts';
 import { type Skip, skipOf } from './pace.ts';
 import { Results } from './results.ts';
-import { type StoryPart, Storyteller } from './storyteller.ts';
+import type { StoryPart } from './story-lines.ts';
+import { Storyteller } from './storyteller.ts';
 
 /** Real time between ticks: about one per animation frame. */
 export const TICK_MS = 16;

@@ -1,55 +1,26 @@
 import { Lookahead } from '../../engine/cluster.ts';
-import type { FromWorker } from '../../model/channel/messages.ts';
 import type { Answer } from '../../model/protocol/answer.ts';
-import { type Beat, beatsUntil, LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
+import { LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import type { History } from '../../runs/history/history.ts';
-import { Burst, followsWait } from './burst.ts';
+import { Burst } from './burst.ts';
 import { Motion, type Skip } from './pace.ts';
 import { revised } from './revision.ts';
+import { hasOutlived, type Line, StoryLines, type StoryPart, tellsAct } from './story-lines.ts';
 import type { Stop } from './ticks.ts';
-
-/** What the page is told of a story; the host knows of which run it is. */
-export type StoryPart = Omit<Extract<FromWorker, { type: 'story' }>, 'type' | 'run'>;
-
-/** A story of a branch, as far as it has been looked at. */
-interface Line {
-  readonly id: number;
-  readonly telling: Telling;
-  readonly since: number;
-  /** Something else was done then, and another story began. */
-  readonly until: number;
-  beats: readonly Beat[];
-  isWhole: boolean;
-  /** When nothing was left to happen; once it is whole. */
-  endsAt: number;
-  /** When anything happens in it, as far as that is known. */
-  changes: readonly number[];
-  /** Its answer has been taken into account. */
-  isFinal?: true;
-  /** The reader has asked for one of its steps, so it has no more bursts. */
-  isStepped?: true;
-}
 
 /** So many beats beyond the reader's are known at most: chaos has no end. */
 const KNOWN_AHEAD = 40;
 
 const STEP_KNOWN_MS = 5_000;
 
-/** The steps that tell an act which takes no time. */
-const ACTS: ReadonlySet<Beat['fact']['say']> = new Set(['broken', 'zone-lost', 'outside-told']);
-
 /** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
 export class Storyteller {
   isOneByOne = false;
   /** Whether it was a running command that has last moved the clock between two steps. */
   isCarriedByCommand = false;
-  private readonly post: (part: StoryPart) => void;
+  private readonly lines: StoryLines;
   private telling: Telling = 'gist';
-  private nextId = 1;
-  /** By branch, in the order of time. */
-  private readonly lines = new Map<number, readonly Line[]>();
-  private branch = 0;
   private line: Line | undefined;
   /** The beat that is told, or was last; -1 before the first. */
   private place = -1;
@@ -73,7 +44,7 @@ export class Storyteller {
   private isHeld = false;
 
   constructor(post: (part: StoryPart) => void) {
-    this.post = post;
+    this.lines = new StoryLines(post);
   }
 
   // --- which story -----------------------------------------------------------------------------------------------
@@ -93,15 +64,9 @@ export class Storyteller {
   end(history: History): void {
     const { branch, cluster } = history;
     const { now } = cluster;
-    // A new branch has its parent's past.
-    const lines = this.lines.get(branch) ?? (this.lines.get(this.branch) ?? []).filter(({ since }) => since < now);
     // Time may have been skipped further than the look ahead has come. The rest is found when somebody returns.
     const unseen = this.look && this.look.now < now && !history.isLarge ? this.line : undefined;
-    this.lines.set(
-      branch,
-      lines.map((line) => (line.since < now ? endedAt(line, now, line !== unseen) : line)),
-    );
-    this.branch = branch;
+    this.lines.end(branch, now, unseen);
     this.leave(undefined);
   }
 
@@ -115,14 +80,13 @@ export class Storyteller {
   find(history: History): void {
     const { branch, cluster } = history;
     const { now } = cluster;
-    const line = this.lines.get(branch)?.findLast(({ since, until }) => since <= now && now < until);
+    const line = this.lines.at(branch, now);
     this.motion = undefined;
     // A burst goes on after a command that has fast-forwarded.
     if (history.isPast) this.burst = undefined;
     this.isCarriedByCommand = false;
     this.wanted = 0;
     this.isRushed = false;
-    this.branch = branch;
     if (line === undefined) {
       // Nobody has told of it yet, as in a run that was opened: it began with what was done last.
       // In a large cluster, going through that again would take as long as it did the first time.
@@ -167,22 +131,8 @@ export class Storyteller {
   tellFrom(history: History, since: number): void {
     const { copy, until } = history.ahead(since);
     const look = new Lookahead(copy, this.telling, until);
-    const line: Line = {
-      changes: look.changes,
-      id: this.nextId++,
-      telling: this.telling,
-      since,
-      until,
-      beats: [],
-      isWhole: false,
-      endsAt: since,
-    };
-    this.leave(line);
-    this.branch = history.branch;
+    this.leave(this.lines.begin(history.branch, { telling: this.telling, since, until, changes: look.changes }));
     this.look = look;
-    const others = (this.lines.get(this.branch) ?? []).filter((other) => other.since !== since);
-    const before = others.filter((other) => other.since < since).map((other) => endedAt(other, since));
-    this.lines.set(this.branch, [...before, line, ...others.filter((other) => other.since > since)]);
   }
 
   /** A story begins before its answer is known. The steps that are still to come then become those that the answer needs. */
@@ -236,7 +186,7 @@ export class Storyteller {
     const { line } = this;
     if (line?.telling !== 'gist' || line.isStepped || history.isPast) return;
     const asked = this.place + this.wanted;
-    this.burst = new Burst(this.place < 0 || this.said?.isOutdated ? asked : this.place, history.cluster.now);
+    this.burst = new Burst(line, this.place < 0 || this.said?.isOutdated ? asked : this.place, history.cluster.now);
   }
 
   /** The reader's action is written by then. */
@@ -272,7 +222,7 @@ export class Storyteller {
   /** How many acts of this very moment have been told. A story that begins now begins with them again. */
   actsToldAt(now: number): number {
     if (this.line?.since !== now) return 0;
-    return this.line.beats.slice(0, this.place + 1).filter(({ to, fact }) => to === now && ACTS.has(fact.say)).length;
+    return this.line.beats.slice(0, this.place + 1).filter((beat) => beat.to === now && tellsAct(beat)).length;
   }
 
   /** Time has gone back to the moment of that beat. */
@@ -340,32 +290,19 @@ export class Storyteller {
     return this.motion === undefined && (this.wanted > 0 || this.burstGoesOn) && !this.isFinding;
   }
 
-  /** Whether the next step is known to belong to the burst. */
   private get burstGoesOn(): boolean {
-    const { burst, line, place } = this;
-    const next = line?.beats[place + 1];
-    return burst !== undefined && next !== undefined && burst.takes(next) && !this.standsAtFault;
+    return this.burst?.goesOnFrom(this.place) === true;
   }
 
-  /** A burst that reaches a wait at once would only flash its sentence. */
   private get burstLingers(): boolean {
-    const { burst, line, place } = this;
-    return burst?.isYoung === true && place > burst.head && line?.beats[place + 1] !== undefined && !this.isHeld;
-  }
-
-  /** A fault that the cluster takes long to get over leaves the time to read its sentence. */
-  private get standsAtFault(): boolean {
-    const { line, place } = this;
-    const fact = line?.beats[place]?.fact;
-    if (line === undefined || fact === undefined || place !== this.burst?.head || !ACTS.has(fact.say)) return false;
-    return !line.isWhole || line.beats.some(followsWait);
+    return this.burst?.lingersAt(this.place) === true && !this.isHeld;
   }
 
   /** Whether a burst is under way, or may turn out to be when the next step is known. */
   get isInBurst(): boolean {
     if (this.burst === undefined) return false;
     if (this.isMoving || this.wanted > 0 || this.burstGoesOn || this.burstLingers) return true;
-    return this.look !== undefined && this.line?.beats[this.place + 1] === undefined && !this.standsAtFault;
+    return this.look !== undefined && this.burst.mayGoOnFrom(this.place);
   }
 
   /** Virtual per real time, just now. */
@@ -449,8 +386,7 @@ export class Storyteller {
   }
 
   private paced(motion: Motion): Motion {
-    const { burst, line } = this;
-    if (burst && line) motion.fitInto(burst.shareOf(line.beats.slice(this.place), line.isWhole));
+    if (this.burst) motion.fitInto(this.burst.shareOf(this.place));
     return motion;
   }
 
@@ -476,14 +412,9 @@ export class Storyteller {
     const isWhole = look.goOn(stop);
     const first = line.beats.length;
     if (look.beats.length === first && !isWhole) return;
-    const beats = look.beats.slice(first);
-    line.beats = [...line.beats, ...beats];
-    line.isWhole = isWhole;
-    const { id, telling, since } = line;
-    this.post({ branch: this.branch, id, telling, since, first, beats, isWhole });
+    this.lines.write(line, first, look.beats.slice(first), isWhole ? look : undefined);
     const { cluster } = history;
     if (isWhole) {
-      line.endsAt = look.endsAt;
       this.look = undefined;
       this.moveToEnd(cluster.now);
     }
@@ -499,32 +430,10 @@ export class Storyteller {
     const now = this.hasJumped ? line.since : (this.motion?.to ?? cluster.now);
     const beats = revised(line.beats.slice(0, first), revision.beats, now);
     if (beats === undefined) return;
-    line.beats = [...line.beats.slice(0, first), ...beats];
-    line.endsAt = revision.endsAt;
-    line.changes = revision.changes;
-    const { id, telling, since } = line;
-    this.post({ branch: this.branch, id, telling, since, first, beats, isWhole: true });
+    this.lines.write(line, first, beats, revision);
     if (this.hasJumped) this.place = beats.findLastIndex(({ to }) => to <= cluster.now);
     else this.moveToEnd(cluster.now);
     if (this.isRushed) this.goOn(Number.POSITIVE_INFINITY, true);
     cluster.publish();
   }
-}
-
-/** Whether something has happened between the moment at which a beat is shown and now, or that is not known yet. */
-function hasOutlived(
-  { beats, isWhole, endsAt, changes }: Line,
-  place: number,
-  now: number,
-  lookedUntil = now,
-): boolean {
-  const { to = now } = beats[place] ?? {};
-  const shownAt = isWhole && place === beats.length - 1 ? Math.max(to, endsAt) : to;
-  return now > shownAt && (lookedUntil < now || changes.some((at) => at > shownAt && at <= now));
-}
-
-/** What would have come later in a story did not come. */
-function endedAt(line: Line, at: number, isWhole = true): Line {
-  if (line.until <= at) return line;
-  return { ...line, until: at, isWhole, endsAt: at, beats: beatsUntil(line.beats, at) };
 }
