@@ -64,7 +64,11 @@ const exportOf = (module, name) => exportsOf(module).get(name)();
 
 function exportsOf(module) {
   const all = module.body.filter(({ type }) => type === 'ExportAllDeclaration');
-  const found = new Map(all.flatMap(({ source }) => [...exportsOf(moduleNamed(module, source))]));
+  const found = new Map(
+    all.flatMap(({ source, exportKind }) =>
+      [...exportsOf(moduleNamed(module, source))].filter(([, find]) => exportKind !== 'type' || isType(find())),
+    ),
+  );
   for (const { type, declaration, specifiers, source } of module.body) {
     if (type !== 'ExportNamedDeclaration') continue;
     for (const name of declaration ? namesOf(declaration) : []) found.set(name, module.scope.get(name));
@@ -76,6 +80,9 @@ function exportsOf(module) {
   }
   return found;
 }
+
+/** `export type *` passes on no constant and no function that a program could use. */
+const isType = ({ nodes }) => nodes.some(({ type }) => !['VariableDeclaration', 'TSDeclareFunction'].includes(type));
 
 function* usedBy(module, node) {
   if (typeof node !== 'object' || node === null) return;
