@@ -2,6 +2,7 @@
 // forecast that follows holds up the page. `page-blame-shop` and `page-blame-boutique`: how soon it names a guilty field.
 import { boutiqueRun } from './clicks.mjs';
 import { openRun } from './overload.mjs';
+import { addressIn, breaking, SCALING, SHOP } from './shop.mjs';
 
 const PATIENCE_MS = 120_000;
 const HEALTH = 'header button[title^="What works now"]';
@@ -28,14 +29,6 @@ const typed = (second, line) => ({
   input: { act: 'type', terminal: '1', text: `${line}\n` },
 });
 
-const SHOP = [
-  'kubectl create deployment stock --image=orrery/stock:1.0 --replicas=2',
-  'kubectl expose deployment stock --port=80 --target-port=8080',
-  'kubectl create deployment frontend --image=orrery/shop:1.0 --replicas=3',
-  'kubectl set env deployment/frontend STOCK_SERVICE_ADDR=stock:80',
-  'kubectl expose deployment frontend --port=80 --target-port=8080',
-];
-
 /**
  * One command of three changes three variables, and one of those breaks a call. The time runs from the moment in which
  * the upper bar shows the failure until the finding names that variable.
@@ -43,19 +36,18 @@ const SHOP = [
 export async function timeOfBlame(page, base, app) {
   const { options, inputs } = await boutiqueRun();
   const [apply, ask] = inputs;
-  const guilty = app === 'shop' ? 'STOCK_SERVICE_ADDR' : 'CARTSERVICE_ADDR';
   const changes = [
     typed(120, 'kubectl set env deployment/frontend THEME=dark'),
-    typed(160, `kubectl set env deployment/frontend LOG_LEVEL=debug ${guilty}=nowhere:80 REGION=eu`),
-    typed(200, 'kubectl scale deployment/frontend --replicas=4'),
+    typed(160, breaking(app)),
+    typed(200, SCALING),
   ];
-  const run = { options, inputs: [app === 'shop' ? typed(1, SHOP.join(' && ')) : apply, ask, ...changes] };
+  const run = { options, inputs: [app === 'shop' ? typed(1, SHOP) : apply, ask, ...changes] };
   await page.addInitScript(noteFirstFinding, HEALTH);
   await openRun(page, new URL('index.html?view=map', base), run, 240);
   await page.locator(HEALTH).click();
   const isNamed = ({ selector, words }) =>
     document.querySelector(selector)?.textContent.includes(words) && performance.now() - globalThis.findingAt;
-  const words = `You changed env[${guilty}]`;
+  const words = `You changed env[${addressIn(app)}]`;
   return (await page.waitForFunction(isNamed, { selector: PANEL, words }, { timeout: PATIENCE_MS })).jsonValue();
 }
 

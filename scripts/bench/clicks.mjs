@@ -2,6 +2,7 @@
 import { runnerImport } from 'vite';
 import { skipToResult, tellStepByStep } from '../run/story-controls.mjs';
 import { openRun } from './overload.mjs';
+import { USERS } from './shop.mjs';
 import { median } from './visits.mjs';
 
 const CLICKS = 5;
@@ -39,12 +40,11 @@ export async function boutiqueText() {
 }
 
 export async function boutiqueRun() {
-  const users = { to: 'Service/default/frontend', from: '*', perSecond: 10, followsCalls: true, callsFromSpecs: false };
   return {
     options: { seed: 1, workers: 3 },
     inputs: [
       { at: 1_000, after: 0, input: { act: 'apply', text: await boutiqueText() } },
-      { at: 110_000, after: 0, input: { act: 'ask', users } },
+      { at: 110_000, after: 0, input: { act: 'ask', users: USERS } },
     ],
   };
 }

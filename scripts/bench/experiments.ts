@@ -3,25 +3,16 @@
 import { createCluster, Lookahead, perform, type SimulatedCluster } from '../../src/engine/index.ts';
 import type { Act } from '../../src/model/protocol/act.ts';
 import { boutique } from './apps.ts';
-
-const SHOP = [
-  'kubectl create deployment stock --image=orrery/stock:1.0 --replicas=2',
-  'kubectl expose deployment stock --port=80 --target-port=8080',
-  'kubectl create deployment frontend --image=orrery/shop:1.0 --replicas=3',
-  'kubectl set env deployment/frontend STOCK_SERVICE_ADDR=stock:80',
-  'kubectl expose deployment frontend --port=80 --target-port=8080',
-];
-const USERS = { to: 'Service/default/frontend', from: '*', perSecond: 10, followsCalls: true, callsFromSpecs: false };
+import { breaking, SCALING, SHOP, USERS } from './shop.mjs';
 
 const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
 
 /** Three actions. Each gets an answer, a story that leads to it and, a minute later, a forecast with the change to blame. */
 export function experimentsOn(app: string, cpuSeconds: () => () => number): Record<string, number> {
   const start = clusterWith(app);
-  const address = app === 'shop' ? 'STOCK_SERVICE_ADDR' : 'CARTSERVICE_ADDR';
   const acts: Act[] = [
-    typed('kubectl scale deployment/frontend --replicas=4'),
-    typed(`kubectl set env deployment/frontend LOG_LEVEL=debug ${address}=nowhere:80 REGION=eu`),
+    typed(SCALING),
+    typed(breaking(app)),
     { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } },
   ];
   const spent = { answers: 0, stories: 0, forecasts: 0 };
@@ -45,7 +36,7 @@ export function experimentsOn(app: string, cpuSeconds: () => () => number): Reco
 
 function clusterWith(app: string): SimulatedCluster {
   const cluster = createCluster({ seed: 1, workers: 3, version: '1.36' });
-  if (app === 'shop') perform(cluster, typed(SHOP.join(' && ')));
+  if (app === 'shop') perform(cluster, typed(SHOP));
   else cluster.apply(boutique('default'));
   cluster.advance(110_000);
   cluster.ask(USERS);
