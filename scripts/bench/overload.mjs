@@ -1,28 +1,16 @@
 // The page of `npm run bench -- page-overload-task`: three slow pods get the most requests that one group of users may send.
 import { deflateRawSync } from 'node:zlib';
+import { webApp } from '../run/web-app.mjs';
 
+const CONTAINER =
+  "{ name: web, image: 'web:1', resources: { limits: { cpu: 500m } }, livenessProbe: { httpGet: { port: 80 } } }";
 const APP = `
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: orrery-images }
 data: { web: '{ image: web, ports: [80], answerCpuMs: 50 }' }
 ---
-apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web }
-spec:
-  replicas: 3
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec:
-      containers:
-        - { name: web, image: 'web:1', resources: { limits: { cpu: 500m } }, livenessProbe: { httpGet: { port: 80 } } }
----
-apiVersion: v1
-kind: Service
-metadata: { name: web }
-spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
+${webApp(CONTAINER, 'NodePort')}
 `;
 const USERS = { to: 'Service/default/web', perSecond: 1_000, retries: 4, patienceMs: 1_000 };
 const DEPLOYED_AT = 1_000;

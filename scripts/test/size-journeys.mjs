@@ -2,6 +2,7 @@
 // been fetched so far is to be counted. It does so only where the page waits for the reader, or the story is over,
 // because what a running story has fetched depends on the speed of the machine.
 import { readFileSync } from 'node:fs';
+import { webApp } from '../run/web-app.mjs';
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 const words = (name) => JSON.parse(read(`src/languages/en/${name}.json`));
@@ -81,20 +82,7 @@ async function figure({ page, open, reached }) {
 }
 
 export const LIVE_FIGURE = `manifest: |
-  apiVersion: apps/v1
-  kind: Deployment
-  metadata: { name: web }
-  spec:
-    replicas: 3
-    selector: { matchLabels: { app: web } }
-    template:
-      metadata: { labels: { app: web } }
-      spec: { containers: [{ name: web, image: nginx }] }
-  ---
-  apiVersion: v1
-  kind: Service
-  metadata: { name: web }
-  spec: { selector: { app: web }, ports: [{ port: 80 }] }
+${webApp('{ name: web, image: nginx }').replace(/^/gm, '  ')}
 traffic: web
 interactive: true
 button: { label: Scale, run: kubectl scale deployment web --replicas=5 }`;
