@@ -1,5 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { test } from '@playwright/test';
+import { type SomeHost, someHost } from './some-host.ts';
 
 /** Replaces a folder's content by the built page, as if it were another build: every script has another name. */
 export function deploy(folder: string, version: string): void {
@@ -15,4 +17,11 @@ export function deploy(folder: string, version: string): void {
     if (!/\.(js|html)$/.test(file)) writeFileSync(target, bytes);
     else writeFileSync(target, renamed(String(bytes)).replace('self.BUILD = {"id":"', `$&${version}`));
   }
+}
+
+/** A host with the deployment `a` of the built page, in a folder of the running test. */
+export async function deployedSite(): Promise<{ readonly folder: string; readonly host: SomeHost }> {
+  const folder = test.info().outputPath('site');
+  deploy(folder, 'a');
+  return { folder, host: await someHost('/', { folder }) };
 }

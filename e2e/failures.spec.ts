@@ -1,10 +1,9 @@
 import { expect, type Page, test } from '@playwright/test';
 import { chooseInShareMenu } from './acts.ts';
-import { deploy } from './deploy.ts';
+import { deploy, deployedSite } from './deploy.ts';
 import { findings } from './findings.ts';
 import { asReturning, deployWeb, typeLine, webService } from './free-play.ts';
 import { button, commandLine, node, terminalOutput } from './locators.ts';
-import { someHost } from './some-host.ts';
 import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -73,9 +72,7 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
 test('after a new deployment the page offers a reload, which brings the run back', { tag: '@long' }, async ({
   page,
 }) => {
-  const folder = test.info().outputPath('site');
-  deploy(folder, 'a');
-  const host = await someHost('/', { folder });
+  const { folder, host } = await deployedSite();
   await asReturning(page);
   await page.goto(host.url);
   await deployAndRest(page);

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Page, test } from '@playwright/test';
 import { filesOf } from '../bin/serve.mjs';
 import { menuItem, skipToResult, upperBar } from './bars.ts';
-import { deploy } from './deploy.ts';
+import { deploy, deployedSite } from './deploy.ts';
 import { asReturning, kept, webService } from './free-play.ts';
 import { apiServer, button } from './locators.ts';
 import { type SomeHost, someHost } from './some-host.ts';
@@ -80,9 +80,7 @@ test('a lesson that was opened in German opens in German without its server', { 
 test('the whole copy says that it has failed, and then that it is ready, and has no other language', async ({
   page,
 }) => {
-  const folder = test.info().outputPath('site');
-  deploy(folder, 'a');
-  const host = await someHost('/', { folder });
+  const { folder, host } = await deployedSite();
   await asReturning(page);
   await page.goto(`${host.url}?paused`);
   renameSync(folder + UNUSED, `${folder}/away`);
@@ -125,9 +123,7 @@ test('a reader who has the whole copy of an earlier release gets a whole one aga
 test('after a new deployment the new page works offline, while the worker of the old one is still active', {
   tag: '@long',
 }, async ({ page }) => {
-  const folder = test.info().outputPath('site');
-  deploy(folder, 'a');
-  const host = await someHost('/', { folder });
+  const { folder, host } = await deployedSite();
   await asReturning(page);
   await page.goto(host.url);
   await askForWholeCopy(page);
