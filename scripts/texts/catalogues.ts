@@ -9,6 +9,7 @@ import { type Catalogue, isGroup, signatureOf, type Translation } from '../../sr
 import { type OutputPhrases, outputTranslator } from '../../src/words/output-translator.ts';
 import { TYPOGRAPHY } from '../../src/words/typography.ts';
 import { outputOfFile, outputOfImages, outputOfLesson } from './app-output.ts';
+import { notesOfCharts, outputOfCharts } from './chart-texts.ts';
 import { engineNotes } from './engine-notes.ts';
 import { exampleFiles, lessonAt, lessonPaths } from './lesson-files.ts';
 
@@ -42,7 +43,16 @@ export function outputPhrasesOf(code: string): OutputPhrases {
     const file = `src/languages/${code}/phrases/output-${kind}.json`;
     return existsSync(file) ? (readJson(file) as Record<string, string>) : {};
   };
-  return { apps: read('apps'), notes: read('notes'), subjects: read('subjects') };
+  return { apps: read('apps'), notes: read('notes'), subjects: { ...faultTitlesOf(code), ...read('subjects') } };
+}
+
+/** The title of an act that breaks something has the fault's kind and target, as in "node-reboot kind-worker". */
+function faultTitlesOf(code: string): Record<string, string> {
+  const file = `src/languages/${code}/cluster/faults.json`;
+  const titles = Object.entries(existsSync(file) ? readJson(file) : {}).flatMap(([kind, fault]) =>
+    isGroup(fault) && fault.title ? [[kind, fault.title], [`${kind} $target`, `${fault.title} ($target)`]] : [],
+  );
+  return Object.fromEntries(titles);
 }
 
 function readJson(file: string): Catalogue {
@@ -63,12 +73,10 @@ export function englishPhrases(): Map<string, readonly string[]> {
   const lessons = lessonPaths().map((path) => [basename(path, '.yaml'), lessonAt(path)] as const);
   const ofLessons = lessons.flatMap(([, lesson]) => outputOfLesson(lesson));
   const { notes, subjects } = engineNotes();
+  const ofFiles = [...Object.values(exampleFiles()), SHOP].flatMap(outputOfFile);
   return new Map([
-    [
-      'output-apps',
-      fresh([...outputOfImages(), ...ofLessons, ...[...Object.values(exampleFiles()), SHOP].flatMap(outputOfFile)]),
-    ],
-    ['output-notes', fresh(notes)],
+    ['output-apps', fresh([...outputOfImages(), ...ofLessons, ...ofFiles, ...outputOfCharts()])],
+    ['output-notes', fresh([...notes, ...notesOfCharts()])],
     ['output-subjects', fresh(subjects)],
     ...lessons.map(([name, lesson]) => [name, fresh(sentencesOf(lesson))] as const),
   ]);

@@ -1,4 +1,8 @@
-/** Finds the sentences in the engine's source in which Orrery speaks for itself, and imitates no real program. */
+/**
+ * Finds the sentences in the engine's source in which Orrery speaks for itself, and imitates no real program. They begin
+ * with `OWN_PREFIX`, name the model, or go to a function such as `assume`. A comment marks any other where it is written:
+ * see docs/contributors/translations.md.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -10,34 +14,30 @@ export interface Notes {
   readonly subjects: string[];
 }
 
-/** Any line that names the model is Orrery's own. */
-const OF_THE_MODEL = /\bOrrery\b|not modelled|\bth(is|e) model\b/;
+/** Applies to what follows the comment, or to the whole file if that is an import. Of two marks, the inner one counts. */
+const MARK = /@translate (notes|subjects|nothing)\b.*?\*\//gs;
 
-/** In these files, further lines are. */
-const OWN_LINES: readonly (readonly [file: RegExp, line: RegExp])[] = [
-  [/laptop\/programs\/index\.ts$/, /[.:]$|\S {2}/],
-  [/(missing-programs|docker\/index|laptop\/(copy-)?files|worker\/free-play)\.ts$/, /\. ?(\$\w+)?$/],
-  [/utilities\/python\.ts$/, /^Python |\. ?(\$\w+)?$/],
-  [/controllers\/operator\/([\w-]+|sandbox\/index)\.ts$/, /^(?!const )[a-z$]\S* (\S+ ){2}/],
-];
+/** Any line that names the model is Orrery's own. */
+const OF_THE_MODEL = /\bOrrery\b|not modelled|\b(this|the|a) model\b/;
 
 /** The functions that build a note, and the fields and constants that they get its words from. */
-const TAKES_SUBJECTS = /^(NotModelled|assume|assumeOutput|warn|announce|ignoredLine)$/;
-const HOLDS_SUBJECT = /^(unknown|outcome|about|SUCCEEDS)$/;
+const TAKES_SUBJECTS = /^(NotModelled|assume|assumeOutput|announce|ignoredLine|unknown)$/;
+const IMPORTS_WARN = /\bwarn\b[^;]* from '[^']*assumptions\.ts'/;
+const HOLDS_SUBJECT = /^(unknown|outcome|SUCCEEDS)$/;
 
-/** Commands and lists of names have none of these words. */
-const PROSE = /(^| )(a|an|the|it|its|is|are|has|of|to|in|on|for|with|without|not|and|or|such|this|use|\w{3,}ing) /i;
-
-/** Subjects stand inside a sentence. A value that begins like a message of its own is a real program's. */
-const IMITATED = /^([A-Z][a-z]|SSL |[\d']|your )/;
+/** Other files may use those names for something else. */
+const MAY_HAVE_NOTES = /OWN_PREFIX|orrery: |Orrery|model(led)?\b(?!\/)|assum|ignoredLine|@translate/i;
 
 interface Node {
   readonly type: string;
+  readonly start: number;
+  readonly end: number;
   readonly [field: string]: unknown;
 }
 
 const isNode = (value: unknown): value is Node => typeof (value as Node | null)?.type === 'string';
 
+/** Each node comes before those inside it. */
 const nodesIn = (value: unknown): Node[] =>
   typeof value === 'object' && value !== null
     ? [...(isNode(value) ? [value] : []), ...Object.values(value).flatMap(nodesIn)]
@@ -66,43 +66,73 @@ function linesOf(node: Node): string[] {
     .split('\n');
 }
 
-export function notesIn(path: string, source: string): Notes {
+/** What a mark says of each node that it applies to. */
+function marksIn(source: string, nodes: readonly Node[]): Map<Node, string | undefined> {
+  const marks = new Map<Node, string | undefined>();
+  for (const { 0: comment, 1: kind, index } of source.matchAll(MARK)) {
+    const next = nodes.find(({ type, start }) => type !== 'Program' && start >= index + comment.length);
+    for (const node of next?.type === 'ImportDeclaration' ? nodes : nodesIn(next)) marks.set(node, kind);
+  }
+  // Nobody reads the strings that code only compares or looks up.
+  const compared = nodes.map((node) => {
+    if (node.operator === '===' || node.type === 'TSLiteralType') return node;
+    return node.type === 'SwitchCase' ? node.test : node.key;
+  });
+  for (const node of nodesIn(compared)) if (marks.has(node)) marks.set(node, 'nothing');
+  return marks;
+}
+
+const phraseOf = (line: string): string => line.split(OWN_PREFIX).at(-1)?.trim() ?? '';
+const hasWord = (phrase: string): boolean => /(^| )[A-Za-z][a-z]+( |$)/.test(phrase);
+/** A single word between values would match too many lines, unless it is a label. */
+const isSentence = (phrase: string): boolean => /(^| )[a-z]+,? [a-z]+/i.test(phrase) || /^[A-Z][a-z]+: /.test(phrase);
+
+/** In a longer text, the values may belong to lines that are not ours. */
+const isShort = (node: Node): boolean => linesOf(node).filter(Boolean).length <= 2;
+
+export function notesIn(source: string): Notes {
   // Vite cannot be bundled into a script, and most users of the catalogues never need it.
   const { parseAst } = createRequire(import.meta.url)('vite') as typeof import('vite');
   const nodes = nodesIn(parseAst(source, { lang: 'ts' }));
-  const [, ownLine] = OWN_LINES.find(([file]) => file.test(path)) ?? [];
-  const constants = nodes.filter(({ type }) => type === 'VariableDeclarator');
+  const marks = marksIn(source, nodes);
+  const marked = (kind: keyof Notes): Node[] => nodes.filter((node) => marks.get(node) === kind);
+  const isUnmarked = (node: Node): boolean => !marks.has(node);
   const holders = nodes.flatMap((node) => {
-    if (TAKES_SUBJECTS.test(nameOf(node.callee))) return node.arguments;
+    const callee = nameOf(node.callee);
+    if (TAKES_SUBJECTS.test(callee) || (callee === 'warn' && IMPORTS_WARN.test(source))) return node.arguments;
     return HOLDS_SUBJECT.test(nameOf(node.key ?? node.id)) ? (node.init ?? node.value) : [];
   });
   const held = new Set(nodesIn(holders));
-  const isNote = (line: string): boolean =>
-    line.includes(OWN_PREFIX) || OF_THE_MODEL.test(line) || ownLine?.test(line.trim()) === true;
-  const written = nodes.filter((node) => !held.has(node) && linesOf(node).some(isNote));
-  const values = nodesIn([holders, written.map(({ expressions }) => expressions)]);
+  const isNote = (line: string): boolean => line.includes(OWN_PREFIX) || OF_THE_MODEL.test(line);
+  const written = nodes.filter((node) => isUnmarked(node) && !held.has(node) && linesOf(node).some(isNote));
+  const notes = [...written.flatMap(linesOf).filter(isNote), ...marked('notes').flatMap(linesOf)];
+  const values = nodesIn([holders, [...written, ...marked('notes')].filter(isShort).map(({ expressions }) => expressions)]);
   const names = new Set(values.map(nameOf).filter(Boolean));
-  const named = nodesIn(constants.filter(({ id }) => names.has(nameOf(id))).map(({ init }) => init));
-  const phrasesOf = (lines: readonly string[]): string[] =>
-    lines.map((line) => line.split(OWN_PREFIX).at(-1)?.trim() ?? '');
+  const constants = nodes.filter(({ type, id }) => type === 'VariableDeclarator' && names.has(nameOf(id)));
+  const subjects = [...values, ...nodesIn(constants.map(({ init }) => init))].filter(isUnmarked).flatMap(linesOf);
   return {
-    notes: phrasesOf(written.flatMap(linesOf).filter(isNote)).filter((one) => /(^| )[a-z]+,? [a-z]+/i.test(one)),
-    subjects: phrasesOf([...values, ...named].flatMap(linesOf)).filter(
-      (one) => PROSE.test(one) && /[a-z] [a-z]/i.test(one) && !IMITATED.test(one),
-    ),
+    notes: notes.map(phraseOf).filter(isSentence),
+    subjects: [
+      ...subjects.map(phraseOf).filter((one) => one.includes(' ')),
+      ...marked('subjects').flatMap(linesOf).map(phraseOf),
+    ].filter(hasWord),
   };
 }
 
-const MAY_HAVE_NOTES = /OWN_PREFIX|orrery: |Orrery|modelled|th(is|e) model|assum|warn\(|ignoredLine/i;
+/** The files of the code that runs in a worker and may have notes, by their paths. */
+export function sourcesOfNotes(): Map<string, string> {
+  const paths = ['src/engine', 'src/runs', 'src/worker']
+    .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`))
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => path.endsWith('.ts') && !/\.test\.ts$|\/(testing|testdata|charts)\//.test(path))
+    .sort();
+  const sources = paths.map((path) => [path, readFileSync(path, 'utf8')] as const);
+  // Outside the engine, most text goes through the catalogues.
+  return new Map(sources.filter(([path, source]) => source.search(/^src\/engine/.test(path) ? MAY_HAVE_NOTES : MARK) >= 0));
+}
 
 export function engineNotes(): Notes {
-  const paths = readdirSync('src/engine', { recursive: true, encoding: 'utf8' })
-    .map((path) => `src/engine/${path.replaceAll('\\', '/')}`)
-    .filter((path) => path.endsWith('.ts') && !/\.test\.ts$|\/(testing|testdata|charts)\//.test(path));
-  const all = [...paths.sort(), 'src/worker/free-play.ts'].flatMap((path) => {
-    const source = readFileSync(path, 'utf8');
-    return MAY_HAVE_NOTES.test(source) || OWN_LINES.some(([file]) => file.test(path)) ? notesIn(path, source) : [];
-  });
+  const all = [...sourcesOfNotes().values()].map(notesIn);
   const shapes = new Set<string>();
   const isNew = (phrase: string): boolean => shapes.size < shapes.add(phrase.replace(/\$\w+/g, '$')).size;
   return {

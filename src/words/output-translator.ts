@@ -8,13 +8,15 @@ export interface OutputPhrases {
   readonly apps: Phrases;
   /** Orrery's own help, notes and refusals. They end a line. */
   readonly notes: Phrases;
-  /** The values of those notes that are words themselves, such as "the option $name". */
+  /** The values of those notes that are words themselves, such as "the option $name". An operator logs some alone. */
   readonly subjects: Phrases;
 }
 
 export interface OutputTranslator {
   /** The translation of what we wrote in a line. */
   subtitleOf(line: string): string | undefined;
+  /** For words of ours that stand in no line, such as the name that a branch gets from an action. */
+  subject(text: string): string;
   /** For a place that has room for one language only, such as the shop's sign. */
   replaced(text: string): string;
   /**
@@ -29,8 +31,13 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
   const LONGEST_LINE = 600;
   const REMEMBERED = 4000;
   const VALUE = /\$\w+/g;
+  // A translation has spaces around its values, which turn out to be Chinese at times.
+  const SPACE_IN_CHINESE = /(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])/g;
   const TYPED = /^(\$|>|\S+[#$]|\/\S* [#$]) /;
   const NOTE_START = '^(.*?orrery: |.*(?:: |  |[A-Z]{4} )|\\s*)';
+  // A remark in brackets may follow anything.
+  const REMARK_START = '^(|.* )';
+  const LOG_START = '^(.*?\\dZ (?:INFO|ERROR) (?:\\w+ \\S+: )?)';
   const APP_START = '^(|.*?[\\s"\'=>])';
   const APP_END = '(?=\\s*$|["\';<]| [(>&|]|\\$ |,? *[}\\]]|, \\w+: )';
   // A single word is ours only on a line of its own, in a listing of files, or before the shop's version.
@@ -64,20 +71,28 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
         const isOneWord = pieces.join(' ').trim().split(/\s+/).length === 1;
         const source = isOfApp
           ? (isOneWord ? WORD_START : start) + escaped.join('([^\\s"\']+)') + (isOneWord ? WORD_END : APP_END)
-          : `${start}${escaped.join('(.*?)')}\\s*$`;
+          : `${english[0] === '(' ? REMARK_START : start}${escaped.join('(.*?)')}\\s*$`;
         const literals = pieces.flatMap((piece) => piece.split('`'));
         return { isOfApp, literals, names: english.match(VALUE) ?? [], translation, source };
       })
       .sort((one, other) => other.literals.join('').length - one.literals.join('').length);
 
   let inLines: Pattern[] | undefined;
+  let inLogs: Pattern[] | undefined;
   let inValues: Pattern[] | undefined;
 
   /** Few of the patterns can occur in a text, and only those are tried on its lines. */
   const patternsFor = (text: string): Pattern[] => {
     inLines ??= [...patternsOf(phrases.notes, false, NOTE_START), ...patternsOf(phrases.apps, true, APP_START)];
-    return inLines.filter(({ literals }) => literals.every((literal) => text.includes(literal)));
+    inLogs ??= patternsOf(phrases.subjects, false, LOG_START);
+    const all = /Z (INFO|ERROR) /.test(text) ? [...inLines, ...inLogs] : inLines;
+    return all.filter(({ literals }) => literals.every((literal) => text.includes(literal)));
   };
+
+  function subject(text: string): string {
+    inValues ??= patternsOf({ ...phrases.notes, ...phrases.subjects }, false, '^(\\s*)');
+    return find(text, inValues)?.line ?? text;
+  }
 
   function find(line: string, patterns: readonly Pattern[]): Found | undefined {
     if (line.length > LONGEST_LINE) return undefined;
@@ -86,11 +101,12 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
       if (!match) continue;
       const [whole, before = '', ...values] = match;
       const unmarked = line.includes('`') ? translation : translation.replaceAll('`', '');
-      const words = unmarked.replace(VALUE, (name) => {
-        const value = values[names.indexOf(name)] ?? name;
-        inValues ??= patternsOf({ ...phrases.notes, ...phrases.subjects }, false, '^(\\s*)');
-        return (value.length < line.length && !isOfApp && find(value, inValues)?.line) || value;
-      });
+      const words = unmarked
+        .replace(VALUE, (name) => {
+          const value = values[names.indexOf(name)] ?? name;
+          return value.length < line.length && !isOfApp ? subject(value) : value;
+        })
+        .replace(SPACE_IN_CHINESE, '');
       const isOurs = isOfApp ? /(^|\s)(#|\/\/) +$/.test(before) : /^\s*$|orrery: $/.test(before);
       return { words, line: before + words + line.slice(whole.length), isOurs };
     }
@@ -99,6 +115,7 @@ export function outputTranslator(phrases: OutputPhrases): OutputTranslator {
 
   return {
     subtitleOf: (line) => find(line, patternsFor(line))?.words,
+    subject,
     replaced(text) {
       const patterns = patternsFor(text);
       return text.replace(/.+/g, (line) => find(line, patterns)?.line ?? line);

@@ -64,6 +64,7 @@ export class Detours {
   private begin(history: History): void {
     const { shown, post } = this.host;
     const { branch, cluster } = history;
+    /** @translate subjects */
     history.branchOff('what if');
     shown.tellHistory();
     post({ type: 'detourBegun', start: { ...cluster.position, inputs: history.script.inputs.length, branch } });
@@ -79,6 +80,7 @@ export class Detours {
     this.guard(false);
   }
 
+  /** @translate subjects */
   private returnTo(history: History, start: DetourStart): void {
     const { shown, player, show } = this.host;
     this.guard(true);

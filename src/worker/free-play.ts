@@ -115,6 +115,7 @@ export class FreePlay {
     if (count === 0) return false;
     const prompt = history.cluster.terminal(terminal).text.split('\n').at(-1) || '$ ';
     const titles = Array.from({ length: count }, () => this.undoLast(history));
+    /** @translate notes */
     const lines = titles.map((title) => (title === undefined ? 'There is nothing to undo.\n' : `Undone: ${title}\n`));
     this.host.post({ type: 'undoTyped', terminal, text: prompt + text + lines.join('') });
     return true;

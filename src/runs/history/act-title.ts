@@ -1,6 +1,17 @@
 import type { Act } from '../../model/protocol/act.ts';
 
-/** An act in a few words, for the name of a branch or a list of what was missed. */
+/** @translate subjects */
+const CHANGES = {
+  add: (what: string) => `add ${what}`,
+  remove: (what: string) => `remove ${what}`,
+  promote: (what: string) => `promote ${what}`,
+  lead: (what: string) => `lead ${what}`,
+};
+
+/**
+ * An act in a few words, for the name of a branch or a list of what was missed.
+ * @translate subjects
+ */
 export function titleOf(input: Act): string {
   switch (input.act) {
     case 'apply':
@@ -15,13 +26,13 @@ export function titleOf(input: Act): string {
     case 'patch':
       return input.line.replace(/^kubectl /, '');
     case 'cordon':
-      return `${input.unschedulable ? 'cordon' : 'uncordon'} ${input.node}`;
+      return input.unschedulable ? `cordon ${input.node}` : `uncordon ${input.node}`;
     case 'drain':
       return `drain ${input.node}`;
     case 'etcd':
-      return `${input.command.do} etcd member ${input.command.member ?? ''}`.trim();
+      return CHANGES[input.command.do](input.command.member ? `etcd member ${input.command.member}` : 'etcd member');
     case 'machine':
-      return `${input.command.do === 'remove' ? 'remove' : 'add'} ${input.command.name ?? 'a machine'}`;
+      return (input.command.do === 'remove' ? CHANGES.remove : CHANGES.add)(input.command.name ?? 'a machine');
     case 'inject':
       return `${input.fault.kind} ${[input.fault.target ?? []].flat().join(', ')}`.trim();
     case 'request':

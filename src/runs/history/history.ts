@@ -335,6 +335,7 @@ export class History {
     const first = done[place];
     if (first === undefined || place < kept) return undefined;
     const title = titleOf(first.input);
+    /** @translate subjects */
     this.cut(place, first, `before ${title}`);
     return title;
   }

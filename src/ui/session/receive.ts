@@ -1,3 +1,4 @@
+import { translatedSubject } from '../../words/output.ts';
 import type { FrameEvent, SourceEvent } from '../../model/channel/source.ts';
 import type { MessageView } from '../../model/cluster.ts';
 import { HORIZON_MINUTES } from '../../model/protocol/forward.ts';
@@ -7,6 +8,9 @@ import { KEPT_SKIPS } from './playback.ts';
 import { say } from './said.ts';
 import type { Session } from './session.ts';
 import { hearStory } from './story.ts';
+
+/** Branches of the same name are numbered, as in "what if (2)". */
+const WITHOUT_NUMBER = /^.*?(?=(?: \(\d+\))?$)/;
 
 /** Puts what the source reports into the session's stores. A comparison and the bridge subscribe to their own events. */
 export function receive(session: Session, event: SourceEvent): void {
@@ -19,7 +23,8 @@ export function receive(session: Session, event: SourceEvent): void {
       hearStory(session, event);
       break;
     case 'history': {
-      const view = event.history;
+      const branches = event.history.branches.map((one) => ({ ...one, name: one.name.replace(WITHOUT_NUMBER, translatedSubject) }));
+      const view = { ...event.history, branches };
       mirror.know(view.branches);
       past.setState({ view, ...(view.begun !== undefined && { begun: view.begun }) });
       break;

@@ -49,6 +49,7 @@ export function ignoredAnnotations(ingress: Ingress): string[] {
   const isCanary = annotation(ingress, 'canary') === 'true';
   return Object.entries(ingress.metadata.annotations ?? {}).flatMap(([key, value]) => {
     const name = key.slice(PREFIX.length);
+    /** @translate subjects */
     const about = `${OWN_PREFIX}the annotation ${key}`;
     if (!key.startsWith(PREFIX)) return [];
     if (!MODELLED.has(name)) return `${about} is not modelled, and has no effect`;

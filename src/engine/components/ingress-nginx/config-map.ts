@@ -58,6 +58,7 @@ export const assumedFlag = (state: IngressNginxState): string[] =>
 /** A line for the log about each key that has no effect. */
 export const ignoredKeys = (state: IngressNginxState): string[] =>
   entriesOf(state).flatMap(([key, value]) => {
+    /** @translate subjects */
     const about = `${OWN_PREFIX}the key ${key} of the ConfigMap`;
     if (!DEFAULTS.includes(key)) return `${about} is not modelled, and has no effect`;
     return isModelled(key, value) ? [] : `${about} has no effect with the value "${value}"`;

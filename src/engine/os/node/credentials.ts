@@ -17,6 +17,7 @@ export const isApiServer = (origin: string): boolean =>
 export const pem = (kind: string, subject: string): string =>
   `-----BEGIN ${kind}-----\n${encodeBase64(`0${subject}`)}\n-----END ${kind}-----\n`;
 
+/** @translate nothing */
 export const NO_KEY = 'This is a model, and no key.';
 /** The authority of a cluster that was there from the beginning. */
 export const FIRST_CA = pem('CERTIFICATE', 'CN=kubernetes');

@@ -52,9 +52,13 @@ export const DOCKER: Usage = {
   },
 };
 
+/** @translate notes */
 const OF_APPS = 'Your containers run in the cluster, so ask kubectl. `kubectl get pods` lists them.';
 
-/** What a reader can do instead of the commands that need images of their own. */
+/**
+ * What a reader can do instead of the commands that need images of their own.
+ * @translate notes
+ */
 const WITHOUT_IMAGES: readonly (readonly [verbs: RegExp, advice: string])[] = [
   [/^(run|create)$/, 'the cluster runs your containers. Use `kubectl run NAME --image=IMAGE`.'],
   [/^(build|buildx|builder|commit|tag|push|save|load|rmi|history|image)$/, NO_BUILDS],
@@ -74,6 +78,7 @@ export function* docker(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const [, advice] = WITHOUT_IMAGES.find(([verbs]) => verbs.test(verb)) ?? [];
   if (advice) throw new Failure(advice);
   if (io.world.host !== undefined && verb !== 'exec')
+    /** @translate notes */
     throw new Failure(
       "a node runs its containers with containerd: use crictl. The laptop's docker has the nodes.",
       127,
@@ -87,6 +92,7 @@ export function* docker(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const all = yield* containers(io);
   if (command === 'exec') return yield* reporting(io, exec(io, line, all));
   if (all.some(({ isInCloud }) => isInCloud))
+    /** @translate notes */
     throw new Failure(`the nodes of this cluster are virtual machines in a cloud, and no containers. ${OF_APPS}`);
   const host = { cluster: (yield* currentCluster()) ?? { name: 'kind' }, containers: all };
   return yield* reporting(io, run(io, command, line, host));

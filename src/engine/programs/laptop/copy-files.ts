@@ -18,12 +18,16 @@ export function copyFiles(step: LaptopStep, terminal: string, given: Readonly<Re
     path.split('/').every((name) => !/^\.{0,2}$|\p{Cc}/u.test(name)),
   );
   const lines = [...new Set(files.map(([path]) => path.split('/')[0] as string))].map((name) => {
-    const done = disk.remove(`${HOME}/${name}`) ? 'was replaced' : 'was copied from your computer';
+    const isReplaced = disk.remove(`${HOME}/${name}`);
     const isChart = /\.(tgz|tar\.gz)$/i.test(name) || Object.hasOwn(given, `${name}/Chart.yaml`);
     const path = `~/${/^[\w.-]+$/.test(name) ? name : quoted([name])}`;
-    return `${path} ${done}.${isChart ? ` Try: helm install demo ${path}` : ''}\n`;
+    /** @translate notes */
+    const done = isReplaced ? `${path} was replaced.` : `${path} was copied from your computer.`;
+    /** @translate notes */
+    return isChart ? `${done} Try: helm install demo ${path}\n` : `${done}\n`;
   });
   const refused = Object.keys(given).length - files.length;
+  /** @translate notes */
   if (refused > 0) lines.push(`Files that were left out because their names are not valid here: ${refused}.\n`);
   install(disk, Object.fromEntries(files.map(([path, text]) => [`${HOME}/${path}`, text])));
   // A page cannot read a file's permissions, and a script is meant to be run.

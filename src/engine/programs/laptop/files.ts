@@ -41,6 +41,7 @@ export function filesAt(laptop: Laptop, env: Env, host: string | undefined): Fil
 
 function unreachable(host: string): FileSystem {
   const fail = (): never => {
+    /** @translate notes */
     throw new Failure(`${host} does not answer; exit leaves it.`, 255);
   };
   const reads = {

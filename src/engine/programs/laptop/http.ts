@@ -55,4 +55,5 @@ export const wasTried = ({ status, text }: { status: number; text: string }): bo
 
 export const whyNotFetched = ({ text }: { text: string }): string => text || NOT_FETCHED;
 
+/** @translate notes */
 export const NOT_FETCHED = 'the server cannot be reached, does not let web pages read it, or sent more than 4 MB';

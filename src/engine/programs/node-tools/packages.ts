@@ -15,7 +15,10 @@ import { confirm } from './confirm.ts';
 import { offeredReleases, updateLists, whyNotOffered } from './package-sources.ts';
 import { fail, only } from './tool.ts';
 
-/** What guides install beside Kubernetes, and every node has. */
+/**
+ * What guides install beside Kubernetes, and every node has.
+ * @translate nothing
+ */
 const PRESENT = `apt-transport-https bash-completion ca-certificates conntrack containerd containerd.io cri-tools curl
   etcd-client faketime gnupg gnupg2 gpg iptables jq kubernetes-cni lsb-release nano openssl socat
   software-properties-common vim wget`.split(/\s+/);

@@ -275,6 +275,7 @@ function verify({ args, io }: Command): number {
     const certificate = certificateAt(io, input);
     const file = input ?? 'stdin';
     const isOwn = certificate.signedBy === certificate.key;
+    /** @translate nothing */
     const unknown = isOwn
       ? '18 at 0 depth lookup: self-signed certificate'
       : '20 at 0 depth lookup: unable to get local issuer certificate';

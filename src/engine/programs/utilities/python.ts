@@ -1,3 +1,4 @@
+/** @translate notes */
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Io } from '../../os/shell/world.ts';

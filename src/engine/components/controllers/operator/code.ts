@@ -1,4 +1,7 @@
-/** Calls the user's code, and checks what it declares and returns. docs/engineers/operators.md is the contract. */
+/**
+ * Calls the user's code, and checks what it declares and returns. docs/engineers/operators.md is the contract.
+ * @translate notes
+ */
 
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { isFields } from '../../../../model/api/unvalidated.ts';
@@ -125,6 +128,7 @@ function lineReturning(code: string, name: string): number {
 }
 
 function programOf({ watches, sync, finalize }: Record<string, unknown>): Program {
+  /** @translate nothing */
   const example = "const watches = { parent: 'Website', children: ['Deployment'] };";
   if (!isFields(watches)) throw new Mistake(`the code has to say which kinds it watches, for example: ${example}`);
   onlyFields(watches, 'watches', ['parent', 'children', 'namespace']);
@@ -216,6 +220,7 @@ function depthOf(value: unknown): number {
   return 1 + Object.values(value).reduce((most: number, field) => Math.max(most, depthOf(field)), 0);
 }
 
+/** @translate subjects */
 function shown(value: unknown): string {
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object';
   return String(JSON.stringify(value)).slice(0, 80);

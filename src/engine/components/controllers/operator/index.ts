@@ -1,6 +1,7 @@
 /**
  * The program in `orrery/controller`: a controller manager with one controller, whose decisions are the user's code.
  * Its contract follows that of Metacontroller's CompositeController.
+ * @translate notes
  */
 import type { ConfigMap } from '../../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../../model/api/object.ts';

@@ -1,4 +1,7 @@
-/** Finds the kinds that the code names through discovery, and keeps an informer for each. */
+/**
+ * Finds the kinds that the code names through discovery, and keeps an informer for each.
+ * @translate notes
+ */
 import { DISCOVERY, type DiscoveryList, type Resource, readList } from '../../../api/client/discovery.ts';
 import { type Answer, type ClientState, isSuccess, newInformer, startInformers } from '../../../api/client/index.ts';
 import { collectionPath } from '../../../api/resources.ts';
@@ -58,6 +61,7 @@ export function discovered(own: Operator, tag: Progress, answer: Answer, context
   // A status may have gone to the wrong place.
   for (const [key, memory] of [...own.parents.entries()])
     own.parents.set(key, { ...memory, written: without(memory.written, STATUS) });
+  /** @translate subjects */
   note(own, { text: `watching ${[parent.kind, ...byKind.keys()].join(', ')}` });
 }
 

@@ -1,4 +1,7 @@
-/** What the process says in its log, and the problems that it reports. */
+/**
+ * What the process says in its log, and the problems that it reports.
+ * @translate notes
+ */
 import { splitKey } from '../../../../model/objects/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { errorOf } from '../../../api/client/log-lines.ts';
@@ -34,7 +37,9 @@ export function problemOf(answer: Pick<Answer, 'status' | 'body' | 'error'>, doi
   const message = errorOf(answer);
   const [, verb, resource = '', group = ''] =
     (answer.status === 403 && /cannot (\w+) resource "([^"]*)" in API group "([^"]*)"/.exec(message)) || [];
-  if (verb === undefined) return { cause: 'request', text: `cannot ${doing}: ${message}` };
+  /** @translate subjects */
+  const failure = `cannot ${doing}: ${message}`;
+  if (verb === undefined) return { cause: 'request', text: failure };
   const rule = `apiGroups: ["${group}"], resources: [${resource}], verbs: [${verb}]`;
   const others = /^(create|patch)$/.test(verb) && !resource.includes('/') ? ` (${ALL_VERBS})` : '';
   return {

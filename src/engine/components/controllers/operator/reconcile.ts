@@ -1,4 +1,7 @@
-/** One reconcile of one parent: call the code with what is observed, and write what differs. */
+/**
+ * One reconcile of one parent: call the code with what is observed, and write what differs.
+ * @translate notes
+ */
 
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
@@ -157,17 +160,19 @@ function sending({ parent, observed }: Situation, writes: readonly Write[]): Out
   );
 }
 
-const DONE_AS: Readonly<Record<Purpose['does'], string>> = {
-  create: 'created',
-  update: 'updated',
-  delete: 'deleted',
-  status: 'wrote',
-  'add-finalizer': 'added',
-  'remove-finalizer': 'removed',
+/** @translate subjects */
+const DONE_AS: Readonly<Record<Purpose['does'], (object: string) => string>> = {
+  create: (object) => `created ${object}`,
+  update: (object) => `updated ${object}`,
+  delete: (object) => `deleted ${object}`,
+  status: (object) => `wrote ${object}`,
+  'add-finalizer': (object) => `added ${object}`,
+  'remove-finalizer': (object) => `removed ${object}`,
 };
 
+/** @translate subjects */
 const objectOf = ({ does, key }: Purpose): string =>
-  does === 'status' ? 'the status' : does.endsWith('finalizer') ? `the finalizer ${key}` : named(key);
+  does === 'status' ? 'the status' : does.endsWith('-finalizer') ? `the finalizer ${key}` : named(key);
 
 /** Takes the answers to a reconcile's requests. */
 export function resume(
@@ -203,7 +208,9 @@ export function resume(
     if (does === 'status' && stored === before) context.setTimer(DISCOVER, 0);
     if (stored === before) continue;
     changes.push(purpose);
-    note(own, { parent, text: `${DONE_AS[does]} ${objectOf(purpose)}${other ? `, which ${other} had changed` : ''}` });
+    const done = DONE_AS[does](objectOf(purpose));
+    /** @translate subjects */
+    note(own, { parent, text: other ? `${done}, which ${other} had changed` : done });
   }
   const [change] = changes;
   const streak = change ? continued(memory.streak, changes, round, context.now) : memory.streak;

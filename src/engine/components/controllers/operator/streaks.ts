@@ -1,4 +1,7 @@
-/** Notices a parent that never comes to rest, as when two controllers undo each other's work, and slows it down. */
+/**
+ * Notices a parent that never comes to rest, as when two controllers undo each other's work, and slows it down.
+ * @translate notes
+ */
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { named } from './log.ts';
 import type { Streak } from './state.ts';
@@ -39,6 +42,7 @@ export function continued(
 }
 
 export function fightOver({ does, key, other }: Purpose): OperatorProblem {
+  /** @translate subjects */
   const subject = key === STATUS ? 'the status' : named(key);
   const why = other !== undefined ? `${other} keeps changing it back` : whyUnsettled(does);
   return { cause: 'fight', text: `${subject} does not come to rest: ${why}` };

@@ -1,4 +1,7 @@
-/** The requests that bring a parent and its children from what is observed to what is wanted. */
+/**
+ * The requests that bring a parent and its children from what is observed to what is wanted.
+ * @translate notes
+ */
 
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { isFields } from '../../../../model/api/unvalidated.ts';

@@ -33,10 +33,10 @@ export const nameOf = (io: Io, database: Database, id: number): string | undefin
 function numberOf(io: Io, database: Database, name: string): number {
   const found = /^\d+$/.test(name) ? name : entriesOf(io, database).find(([first]) => first === name)?.[2];
   if (found !== undefined) return Number(found);
-  const what = `${database === 'passwd' ? 'user' : 'group'} ${name}`;
+  const isUser = database === 'passwd';
   throw io.world.isBusybox && !io.world.isUnknownImage
-    ? new Failure(`unknown ${what}`)
-    : new NotModelled(`the ${what}`);
+    ? new Failure(`unknown ${isUser ? 'user' : 'group'} ${name}`)
+    : new NotModelled(isUser ? `the user ${name}` : `the group ${name}`);
 }
 
 function id(argv: readonly string[], io: Io): number {

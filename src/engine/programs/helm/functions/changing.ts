@@ -33,6 +33,7 @@ export function randomFunctions({ random }: Chance): GoFunctions {
   const text = (count: bigint | number, from: string): string =>
     several(count, () => from.charAt(below(from.length))).join('');
   const hex = (count: number): string => text(count, `${DIGITS}abcdef`);
+  /** @translate nothing */
   const key = (type = 'RSA '): string => pem(`${type}PRIVATE KEY`, `This is a model, and no key. ${hex(16)}`);
   const bcrypt = (): string => `$2a$10$${text(53, `./${LETTERS}${DIGITS}`)}`;
   const pair = (Cert: string, Key: string): Struct => new Struct('sprig.certificate', { fields: { Cert, Key } });

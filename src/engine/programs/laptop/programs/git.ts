@@ -21,6 +21,7 @@ const REPOSITORY = /^(?:https?:\/\/(?:www\.)?github\.com\/|git@github\.com:)(\w[
 
 const MOST_NAMED = 8;
 
+/** @translate subjects */
 const BRING_IT = 'Fetch single files with curl -O, or clone it on your own computer and drop the folder on this page.';
 
 export const GIT: Usage = {
@@ -55,28 +56,32 @@ export function* git(argv: readonly string[], io: Io): Run {
     `https://api.github.com/repos/${repository}/git/trees/${encodeURIComponent(branch)}?recursive=1`,
   );
   if (wasTried(listing)) io.err(`Your browser fetches ${repository} from GitHub, which is outside the model.`);
-  if (listing.status === 404)
-    return fatal(`repository '${address}'${branch === 'HEAD' ? '' : ` or its branch ${branch}`} not found`);
+  if (listing.status === 404 && branch === 'HEAD') return fatal(`repository '${address}' not found`);
+  /** @translate notes */
+  if (listing.status === 404) return fatal(`repository '${address}' or its branch ${branch} not found`);
+  const noAccess = (why: string): number => fatal(`unable to access '${address}': ${why}`);
+  /** @translate notes */
   if (listing.status === 403 || listing.status === 429)
-    return fatal(
-      `unable to access '${address}': GitHub has refused the request (${listing.status}). It allows 60 requests an hour from one address, which a class or an office shares. ${BRING_IT}`,
+    return noAccess(
+      `GitHub has refused the request (${listing.status}). It allows 60 requests an hour from one address, which a class or an office shares. ${BRING_IT}`,
     );
   const json = parseJson(listing.status === 200 ? listing.text : '');
   const { tree, truncated } = Object('value' in json ? json.value : undefined) as Record<string, unknown>;
+  /** @translate notes */
   if (!Array.isArray(tree))
-    return fatal(
-      `unable to access '${address}': ${listing.status === 0 ? whyNotFetched(listing) : `GitHub's API has answered with status ${listing.status}, and no list of files`}`,
-    );
+    return noAccess(listing.status === 0 ? whyNotFetched(listing) : `GitHub's API has answered with status ${listing.status}, and no list of files`);
+  /** @translate notes */
   if (truncated) return fatal(`${repository} has more files than GitHub's API lists in one answer. ${BRING_IT}`);
   const entries = (tree as (Entry | null)[]).filter(
     (one): one is Entry => typeof one?.path === 'string' && one.type !== 'tree',
   );
+  /** @translate notes */
   if (isTooMuch(firstFiles(entries)))
     return fatal(
       `${repository} has more than ${MOST_FILES} manifests and scripts, or more than 4 MB of them. ${BRING_IT}`,
     );
   const fetched = yield* fetchFiles(`${repository}/${branch}`, entries, listing.onlyManifests === true);
-  if (typeof fetched === 'string') return fatal(`unable to access '${address}': ${fetched}`);
+  if (typeof fetched === 'string') return noAccess(fetched);
   io.world.makeDirectory(io.path(folder));
   if (io.world.list(io.path(folder)) === undefined)
     return fatal(`could not create work tree dir '${folder}': Permission denied`);
@@ -92,7 +97,10 @@ export function* git(argv: readonly string[], io: Io): Run {
 
 type FetchedFile = Entry & { readonly text: string };
 
-/** As many of the useful files as the limits allow, and what their links lead to; or why one could not be fetched. */
+/**
+ * As many of the useful files as the limits allow, and what their links lead to; or why one could not be fetched.
+ * @translate notes
+ */
 function* fetchFiles(source: string, entries: readonly Entry[], onlyManifests: boolean): Run<FetchedFile[] | string> {
   const queue = new Set(firstFiles(entries));
   const add = (more: readonly Entry[]): void => {
@@ -118,25 +126,30 @@ function* fetchFiles(source: string, entries: readonly Entry[], onlyManifests: b
 const isAt = (path: string, place: string | undefined): boolean =>
   place !== undefined && `${path}/`.startsWith(`${place}/`);
 
-/** What the clone lacks, with the files that a cluster may need first. */
+/**
+ * What the clone lacks, with the files that a cluster may need first.
+ * @translate notes
+ */
 function notesOn(entries: readonly Entry[], fetched: readonly Entry[]): string[] {
   const paths = new Set(fetched.map(({ path }) => path));
   const useful = new Set(usefulFiles(entries));
   const missing = entries.filter(({ path }) => !paths.has(path));
-  const listed = (some: readonly Entry[], sentence: string): string[] => {
-    const names = some.slice(0, MOST_NAMED).map(({ path }) => path.replace(/\p{Cc}/gu, '?'));
-    const more = some.length > MOST_NAMED ? ` and ${some.length - MOST_NAMED} more` : '';
-    return some.length === 0 ? [] : [`${sentence}: ${names.join(', ')}${more}.`];
+  const listed = (some: readonly Entry[], sentence: (files: string) => string): string[] => {
+    const names = some.slice(0, MOST_NAMED).map(({ path }) => path.replace(/\p{Cc}/gu, '?')).join(', ');
+    const count = some.length - MOST_NAMED;
+    /** @translate subjects */
+    const files = count > 0 ? `${names} and ${count} more` : names;
+    return some.length === 0 ? [] : [sentence(files)];
   };
   return [
     `the clone has ${fetched.length} of ${entries.length} files: charts, manifests, scripts and configuration, without any history.`,
     ...listed(
       missing.filter((entry) => useful.has(entry)),
-      'these may be needed, but are too large, too many or submodules',
+      (files) => `these may be needed, but are too large, too many or submodules: ${files}.`,
     ),
     ...listed(
       missing.filter((entry) => !useful.has(entry)),
-      'these were left out',
+      (files) => `these were left out: ${files}.`,
     ),
   ];
 }

@@ -14,6 +14,7 @@ import { git } from './git.ts';
 import { NO_BUILDS, ssh } from './ssh.ts';
 import { fromTerminal, withinModel } from './transfer.ts';
 
+/** @translate notes */
 const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl get pods -A -o wide
   kubectl create deployment web --image=nginx
@@ -62,12 +63,15 @@ const prints =
 
 const DATABASE_CLIENTS = ['psql', 'pg_isready', 'mysql', 'mysqladmin', 'redis-cli'];
 
+/** @translate notes */
 const onLaptop = fails('it is installed only on the laptop.', 127);
+/** @translate notes */
 const noNames = fails("the cluster's names are known only inside pods: try kubectl exec POD -- nslookup NAME.", 1);
 
 /** A cluster cannot rewind itself. Where undoing is possible, the page does it, and this program never runs. */
 const undo: Program = (argv, io) => {
   readCommandLine(argv, io, {});
+  /** @translate notes */
   throw new Failure(
     'nothing was undone. It works on a line of its own in free play, and not in lessons, exams, labs or programs.',
   );

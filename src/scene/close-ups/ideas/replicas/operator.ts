@@ -1,5 +1,6 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
 
+import { translatedSubject } from '../../../../words/output.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { withStop } from '../../../../words/writing.ts';
@@ -122,7 +123,7 @@ function addOperators(
   if (problem !== undefined) {
     const at = sheet.by(point(480, 514), point(264, 360));
     const options = sheet.by({ width: 900 }, { width: 212, lines: 4, align: 'start' as const });
-    sheet.add('problem', pill(at, wordsOf(problem), { tone: 'bad', ...options }), { tooltip: problem.text });
+    sheet.add('problem', pill(at, wordsOf(problem), { tone: 'bad', ...options }), { tooltip: translatedSubject(problem.text) });
   }
   if (does !== '' && (problem === undefined || (did && !sheet.isNarrow)))
     sheet.add(

@@ -46,7 +46,7 @@ function Branches() {
                 aria-label={TEXT.branchName(name)}
                 defaultValue={name}
                 maxLength={60}
-                onBlur={(event) => session.source.renameBranch(id, event.currentTarget.value)}
+                onBlur={({ currentTarget: { value } }) => value !== name && session.source.renameBranch(id, value)}
                 onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
               />
               <span className={styles.grow}>

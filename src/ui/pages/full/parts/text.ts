@@ -1,3 +1,4 @@
+import { translatedOutput, translatedSubject } from '../../../../words/output.ts';
 import english from '../../../../languages/en/app.json';
 import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
@@ -13,7 +14,7 @@ function firstOf(all: readonly string[]): string {
   return [...all.slice(0, MOST_LISTED), ...rest].join('; ');
 }
 
-const listOf = (all: readonly Missed[]): string => firstOf(all.map(({ act, why }) => `${act} (${why})`));
+const listOf = (all: readonly Missed[]): string => firstOf(all.map(({ act, why }) => `${translatedSubject(act)} (${translatedOutput(why)})`));
 
 export const TEXT = {
   ...MESSAGES,

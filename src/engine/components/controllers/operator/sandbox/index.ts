@@ -1,6 +1,7 @@
 /**
  * Runs a stranger's JavaScript as a pure function. The interpreter's memory is put back to the same image before each
  * run, and work is counted in turns of the interpreter's own loops, so a run ends alike on every machine.
+ * @translate notes
  */
 import { fromUtf8, utf8 } from '../../../../../model/text/utf8.ts';
 import { encoded } from './encode.ts';
