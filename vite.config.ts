@@ -4,7 +4,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { CLASSIC, offlineFiles, playerParts, withoutCors } from './scripts/build/classic-scripts.ts';
-import { compiledMessages, languageScripts } from './scripts/build/compiled-messages.ts';
+import { compiledMessages, englishFigures, languageScripts } from './scripts/build/compiled-messages.ts';
 import { ENGINE_SCRIPTS } from './scripts/build/engine-parts.ts';
 import { compileHints, firstLoadChunks } from './scripts/build/first-load-chunks.ts';
 import { learnPages } from './scripts/build/learn-pages.ts';
@@ -72,6 +72,7 @@ export default defineConfig(({ command }) => ({
   plugins: [
     react(),
     compiledMessages(),
+    englishFigures(),
     quickJS(),
     quickSpreads(),
     languageScripts(),

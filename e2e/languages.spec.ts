@@ -4,7 +4,7 @@ import { LANGUAGES } from '../src/words/languages.ts';
 import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
 import { prompt } from './keys.ts';
 import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
-import { cutText } from './text-size.ts';
+import { cutText, overlappingText } from './text-size.ts';
 import { pattern, say } from './words.ts';
 
 const FIRST_STOP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
@@ -106,15 +106,24 @@ const PAGES = [
   ['learn/first-pod.html?#1', '.xterm'],
 ] as const;
 
+test('text that overlaps is found, unless a panel hides it or it is scrolled away', async ({ page }) => {
+  const pair = (name: string, style: string): string =>
+    `<p style="position: relative">${name}<span style="position: absolute; left: 9px; ${style}">over</span></p>`;
+  await page.setContent(`${pair('plain', 'pointer-events: none')}${pair('hidden', 'background: white')}
+    <div style="height: 20px; overflow: auto">one<br>scrolled</div>below<div style="height: 200vh"></div>${pair('far', '')}`);
+  expect(await overlappingText(page)).toEqual(['plain × over', 'far × over']);
+});
+
 for (const language of Object.keys(LANGUAGES))
-  test(`no text is cut in ${language}`, { tag: language === 'zh' ? [] : '@long' }, async ({ page }) => {
+  test(`no text is cut or overlaps in ${language}`, { tag: language === 'zh' ? [] : '@long' }, async ({ page }) => {
+    const flaws = async (): Promise<string[]> => [...(await cutText(page)), ...(await overlappingText(page))];
     for (const [address, drawn] of PAGES) {
       await page.setViewportSize({ width: 1280, height: 720 });
       await page.goto(address.replace(/(?=#|$)/, `lang=${language}`));
       await expect(page.locator(drawn).first()).toBeVisible();
-      await expect.soft.poll(() => cutText(page), { message: address }).toEqual([]);
+      await expect.soft.poll(flaws, { message: address }).toEqual([]);
       await page.setViewportSize({ width: 390, height: 844 });
-      await expect.soft.poll(() => cutText(page), { message: `${address} on a phone` }).toEqual([]);
+      await expect.soft.poll(flaws, { message: `${address} on a phone` }).toEqual([]);
     }
   });
 

@@ -61,3 +61,53 @@ export const cutText = (page: Page): Promise<string[]> =>
     }
     return [...new Set(cut)];
   });
+
+/** The pairs of texts that are painted into each other. A panel that hides the text beneath it does not count. */
+export const overlappingText = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const lines: { element: Element; text: string; box: DOMRect }[] = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const { parentElement: element, textContent } = walker.currentNode;
+      const text = textContent?.trim().slice(0, 40);
+      if (!element || !text || element.closest('.visually-hidden, .xterm')) continue;
+      if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
+      const range = document.createRange();
+      range.selectNode(walker.currentNode);
+      // A font's box is higher than its letters.
+      for (const { x, y, width, height } of range.getClientRects())
+        lines.push({ element, text, box: new DOMRect(x, y + height / 5, width, height * 0.6) });
+    }
+    const clipperOf = (element: Element): Element =>
+      element.parentElement && getComputedStyle(element).overflow === 'visible'
+        ? clipperOf(element.parentElement)
+        : element;
+    const hasGround = (element: Element): boolean => {
+      const { backgroundColor, backdropFilter } = getComputedStyle(element);
+      const alpha = /(?:^rgba\(.*,|\/) ([\d.]+)\)$/.exec(backgroundColor)?.[1] ?? 1;
+      return Number(alpha) > 0.85 || backdropFilter !== 'none';
+    };
+    const areBothSeen = (one: Element, other: Element, x: number, y: number): boolean => {
+      const stack = document.elementsFromPoint(x, y);
+      const [upper = -1, lower] = [stack.indexOf(one), stack.indexOf(other)].sort((a, b) => a - b);
+      // What is scrolled out of sight appears together only if it scrolls together.
+      if (upper < 0) return lower === -1 && clipperOf(one) === clipperOf(other);
+      return !stack.slice(upper, lower).some(hasGround);
+    };
+    const touchable = new CSSStyleSheet();
+    touchable.replaceSync('* { pointer-events: auto !important }');
+    document.adoptedStyleSheets.push(touchable);
+    const pairs = lines.flatMap((one, i) =>
+      lines.slice(0, i).flatMap((other) => {
+        const [left, right] = [Math.max(one.box.left, other.box.left), Math.min(one.box.right, other.box.right)];
+        const [top, bottom] = [Math.max(one.box.top, other.box.top), Math.min(one.box.bottom, other.box.bottom)];
+        if (right - left < 2 || bottom - top < 1) return [];
+        // Scenes have their own tests.
+        if (one.element.closest('svg') && other.element.closest('svg')) return [];
+        const isSeen = areBothSeen(one.element, other.element, (left + right) / 2, (top + bottom) / 2);
+        return isSeen ? `${other.text} × ${one.text}` : [];
+      }),
+    );
+    document.adoptedStyleSheets.pop();
+    return [...new Set(pairs)];
+  });

@@ -27,6 +27,17 @@ export function compiledMessages(): Plugin {
   };
 }
 
+/** A figure is always in English, and its labels have no values, so its scripts need nothing that formats messages. */
+export const englishFigures = (): Plugin => ({
+  name: 'english-figures',
+  apply: 'build',
+  applyToEnvironment: ({ name }) => name === 'figure' || name === 'figurePlayer',
+  load: {
+    filter: { id: /\/src\/ui\/pages\/figure\/text\.ts$/ },
+    handler: () => "export { default as TEXT } from '../../../languages/en/figure-player.json';",
+  },
+});
+
 /**
  * Makes a script of each language's catalogues, which src/boot.ts runs before the page's own, and a script of each lesson's
  * phrases, which is loaded with that lesson. They may run in any order. A lab and an embed have small scripts

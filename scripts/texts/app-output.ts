@@ -17,15 +17,24 @@ const LEADS = [
   /\btouch \/(?!tmp\/)\w+\//,
 ].map(({ source }) => new RegExp(source + VALUE, 'g'));
 
+/** An admission policy's objection, which ends with a value. */
+const MESSAGE_IN_CEL = /messageExpression: "'([^']+)' \+.*/g;
+
 const COMMENT = /(?:^|\s)(?:#|\/\/) +(.+)/gm;
 /** The shop ends its page with this, and the sign leaves it out. */
 const SIGNATURE = / \(version \S+, pod \S+\)/;
 
-/** A `mark` only quotes a piece of a line. */
-const stringsIn = (value: unknown): string[] =>
+const stringsIn = (value: unknown, except: readonly string[]): string[] =>
   typeof value === 'string'
     ? [value]
-    : Object.entries(value ?? {}).flatMap(([key, item]) => (key === 'mark' ? [] : stringsIn(item)));
+    : Object.entries(value ?? {}).flatMap(([key, item]) => (except.includes(key) ? [] : stringsIn(item, except)));
+
+/** A lesson's strings without its sentences, and without some of its fields. */
+export const codeIn = (lesson: Lesson, except: readonly string[]): string[] =>
+  stringsIn(
+    translated(lesson, () => ''),
+    except,
+  );
 
 /** Values that the shell or an image fills in become `$names`. */
 const asPhrase = (text: string): string =>
@@ -41,7 +50,8 @@ const isProse = (phrase: string): boolean =>
   /(^| )[A-Za-z][a-z]{3,}(-[a-z]+)?([ !,.]|$)| [a-z]+ [a-z]+ /.test(phrase) && !/[[{]|^\S*\.\S*$/.test(phrase);
 
 function printedBy(code: string): string[] {
-  const texts = LEADS.flatMap((lead) => [...code.matchAll(lead)].map((match) => match.slice(1).join('')));
+  const plain = code.replace(MESSAGE_IN_CEL, 'body: "$1$$value"');
+  const texts = LEADS.flatMap((lead) => [...plain.matchAll(lead)].map((match) => match.slice(1).join('')));
   return texts.map(asPhrase).filter(isProse);
 }
 
@@ -57,7 +67,8 @@ function withNamesMarked(phrase: string, pods: readonly string[]): string {
 export const outputOfFile = (code: string): string[] => [...printedBy(code), ...commentsIn(code)];
 
 export function outputOfLesson(lesson: Lesson): string[] {
-  const codes = stringsIn(translated(lesson, () => ''));
+  // A `mark` only quotes a piece of a line.
+  const codes = codeIn(lesson, ['mark']);
   const speakerIn = (code: string): string | undefined => /^kubectl run (\S+) .*\becho /.exec(code)?.[1];
   const speakers = codes.flatMap((code) => speakerIn(code) ?? []);
   return codes.flatMap((code) =>

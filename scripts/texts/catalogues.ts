@@ -50,7 +50,12 @@ export function outputPhrasesOf(code: string): OutputPhrases {
 function faultTitlesOf(code: string): Record<string, string> {
   const file = `src/languages/${code}/cluster/faults.json`;
   const titles = Object.entries(existsSync(file) ? readJson(file) : {}).flatMap(([kind, fault]) =>
-    isGroup(fault) && fault.title ? [[kind, fault.title], [`${kind} $target`, `${fault.title} ($target)`]] : [],
+    isGroup(fault) && fault.title
+      ? [
+          [kind, fault.title],
+          [`${kind} $target`, `${fault.title} ($target)`],
+        ]
+      : [],
   );
   return Object.fromEntries(titles);
 }

@@ -106,7 +106,10 @@ export function notesIn(source: string): Notes {
   const isNote = (line: string): boolean => line.includes(OWN_PREFIX) || OF_THE_MODEL.test(line);
   const written = nodes.filter((node) => isUnmarked(node) && !held.has(node) && linesOf(node).some(isNote));
   const notes = [...written.flatMap(linesOf).filter(isNote), ...marked('notes').flatMap(linesOf)];
-  const values = nodesIn([holders, [...written, ...marked('notes')].filter(isShort).map(({ expressions }) => expressions)]);
+  const values = nodesIn([
+    holders,
+    [...written, ...marked('notes')].filter(isShort).map(({ expressions }) => expressions),
+  ]);
   const names = new Set(values.map(nameOf).filter(Boolean));
   const constants = nodes.filter(({ type, id }) => type === 'VariableDeclarator' && names.has(nameOf(id)));
   const subjects = [...values, ...nodesIn(constants.map(({ init }) => init))].filter(isUnmarked).flatMap(linesOf);
@@ -128,7 +131,9 @@ export function sourcesOfNotes(): Map<string, string> {
     .sort();
   const sources = paths.map((path) => [path, readFileSync(path, 'utf8')] as const);
   // Outside the engine, most text goes through the catalogues.
-  return new Map(sources.filter(([path, source]) => source.search(/^src\/engine/.test(path) ? MAY_HAVE_NOTES : MARK) >= 0));
+  return new Map(
+    sources.filter(([path, source]) => source.search(/^src\/engine/.test(path) ? MAY_HAVE_NOTES : MARK) >= 0),
+  );
 }
 
 export function engineNotes(): Notes {

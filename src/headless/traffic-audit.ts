@@ -1,4 +1,5 @@
 /** Follows the requests of a lesson or a figure for `check`: who never existed, what was guessed, and why some were lost. */
+
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { imageNamed } from '../engine/components/runtime/images.ts';
 import { appNameOf, namesOf, ownObjects } from '../engine/observe/plain-names.ts';
@@ -10,6 +11,7 @@ import { splitKey } from '../model/objects/keys.ts';
 import type { PastRequest } from '../model/pictures/past.ts';
 import type { UsersView } from '../model/views/users.ts';
 import { catalogue } from '../words/catalogue.ts';
+import { listed } from '../words/lists.ts';
 import { ALIKE } from '../words/steps.ts';
 import { answerOf } from '../worker/answers.ts';
 
@@ -138,7 +140,7 @@ function countLosses(cluster: SimulatedCluster, flow: Flow): void {
 }
 
 function causeOf(cluster: SimulatedCluster, { failure, status, pod }: PastRequest): string {
-  if (failure?.because === 'policy') return TEXT.policy(failure.direction, failure.policies.join(', '));
+  if (failure?.because === 'policy') return TEXT.policy(failure.direction, listed(failure.policies));
   if (failure?.because === 'too-late') return TEXT.tooLate(failure.patienceMs / 1000);
   const because = ALIKE[failure?.because ?? ''] ?? failure?.because ?? 'other';
   const own = pod ? objectAt(cluster, pod) : undefined;

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { cataloguesOf, languageFolders, problemsOf, usesOfCatalogues } from '../../scripts/texts/catalogues.ts';
+import {
+  cataloguesOf,
+  languageFolders,
+  messagesOf,
+  problemsOf,
+  usesOfCatalogues,
+} from '../../scripts/texts/catalogues.ts';
 import { catalogue } from '../words/catalogue.ts';
 import { LANGUAGES } from '../words/languages.ts';
 
@@ -18,6 +24,10 @@ describe('the catalogues', () => {
     const uses = usesOfCatalogues();
     expect(uses.filter(({ name, file }) => name !== file)).toEqual([]);
     expect(Object.keys(english).filter((name) => !uses.some(({ file }) => file === name))).toEqual([]);
+  });
+
+  it("of a figure's labels have no values, because the build leaves the formatter out of its scripts", () => {
+    expect([...messagesOf(english['figure-player'] ?? {}).keys()].filter((key) => key.includes('('))).toEqual([]);
   });
 
   it.each([

@@ -1,12 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { outputOfFile } from '../../scripts/texts/app-output.ts';
+import { codeIn, outputOfFile } from '../../scripts/texts/app-output.ts';
 import { englishPhrases, languageFolders, outputPhrasesOf, translationOf } from '../../scripts/texts/catalogues.ts';
+import { notesIn, sourcesOfNotes } from '../../scripts/texts/engine-notes.ts';
 import { exampleFiles, lessonAt, lessonPaths } from '../../scripts/texts/lesson-files.ts';
 import type { Lesson } from '../lessons/format/lesson.ts';
 import { translated } from '../lessons/format/overlay.ts';
 import { gradeOf } from '../lessons/grade/grade.ts';
 import { Student } from '../lessons/grade/test-student.ts';
 import type { PastRequest } from '../model/pictures/past.ts';
+import { titleOf } from '../runs/history/act-title.ts';
 import { pageOf } from '../scene/kit/sheet/shopfront.ts';
 import { PAGE_TRANSLATION } from '../words/catalogue.ts';
 import { outputTranslator } from '../words/output-translator.ts';
@@ -40,6 +42,9 @@ describe('in the terminal', () => {
     ['docker run nginx', '«the cluster runs your containers.'],
     ['terraform apply', 'orrery: «terraform is not available here. «A cluster is running already,'],
     ['sudo -u ada ls', 'orrery: ««sudo as a user other than root» is not modelled»'],
+    ['git clone --help', '«git clone takes '],
+    ['helm create demo && cat demo/values.yaml', '# «The defaults of demo. Templates read them as .Values.»'],
+    ['helm install demo ./demo --dry-run=client', 'NOTES:\n«To reach the app:»'],
   ])('%s is translated', (line, translation) => {
     expect(output.subtitled(printed(line))).toContain(translation);
   });
@@ -61,6 +66,72 @@ describe('in the terminal', () => {
     const text = printed(line);
     expect(text).not.toBe('');
     expect(output.subtitled(text)).toBe(text);
+  });
+});
+
+it.each([
+  ['Undone: scale web to 1', '«Undone: «scale web to 1»»'],
+  [
+    `Undone: ${titleOf({ act: 'etcd', command: { do: 'promote', member: 'b' } })}`,
+    '«Undone: «promote «etcd member b»»»',
+  ],
+  ['Undone: kubectl scale deployment web --replicas=5', '«Undone: kubectl scale deployment web --replicas=5»'],
+  ['ls takes no options in this model.', '«ls takes «no options» in this model.»'],
+  ['12:00:00Z INFO Website default/a: wrote the status', '12:00:00Z INFO Website default/a: «wrote «the status»»'],
+  ['orrery: these were left out: a, b and 2 more.', 'orrery: «these were left out: «a, b and 2 more».»'],
+  ['created by me', 'created by me'],
+])('%s is shown as %s', (line, shown) => {
+  expect(output.replaced(line)).toBe(shown);
+});
+
+it('a fault is undone by the name that its button has', () => {
+  const title = titleOf({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
+  expect(translationOf('zh').output?.replaced(`Undone: ${title}`)).toBe('已撤销：切断电源 (kind-worker)');
+});
+
+describe('no sentence of ours is missed', () => {
+  it('in what lessons and examples run or apply', () => {
+    const PROSE =
+      /\b[A-Za-z]+,? (the|an?|is|are|to|of|for|from|on|and|not|no|your?|we|with|has) [A-Za-z]+|\b(The|An?|We|Your?|No|I) [a-z]+ [a-z]+/;
+    const QUOTES = ['until', 'when', 'also', 'mark', 'wrongPage', 'happens', 'source'];
+    const known = phrasesOf('apps')
+      .flatMap((phrase) => phrase.replaceAll('`', '').split(/\$\w+/))
+      .map((piece) => piece.trim())
+      .filter((piece) => piece.includes(' '))
+      .sort((one, other) => other.length - one.length);
+    const isMissed = (line: string): boolean =>
+      PROSE.test(line) && PROSE.test(known.reduce((rest, piece) => rest.replaceAll(piece, '…'), line));
+    const codes = [
+      ...lessonPaths().flatMap((path) => codeIn(lessonAt(path), QUOTES)),
+      ...Object.values(exampleFiles()),
+    ];
+    const lines = [...new Set(codes)].flatMap((code) => code.replaceAll('`', '').split('\n'));
+    expect(lines.filter(isMissed), 'scripts/texts/app-output.ts does not find these').toEqual([]);
+    expect(isMissed("printf 'Nobody saw the cook leave'")).toBe(true);
+  });
+
+  it('in a note that gets its words from elsewhere', () => {
+    const PASSED_ON = /OWN_PREFIX \+ (?!sentenceOf)(\w+)|\{OWN_PREFIX\}\$\{(\w+)\}(?:\\n)?`/g;
+    const passedOn = [...sourcesOfNotes()].flatMap(([path, source]) =>
+      [...source.matchAll(PASSED_ON)].map(([, ...names]) => `${path.split('/').at(-1)}: ${names.join('')}`),
+    );
+    expect(passedOn, 'mark the words with @translate where they are written, and add their use here').toEqual([
+      'logs.ts: sentence',
+      'command.ts: advice',
+      'help.ts: plugin',
+      'git.ts: note',
+    ]);
+  });
+
+  it('in code that is marked', () => {
+    const source = `/** @translate notes */
+      import { a } from './a.ts';
+      const TEXTS = { 'a key': 'it went well' };
+      /** @translate subjects */
+      const title = (kind) => (kind === 'a kind' ? 'heal' : 'stop it');
+      /** @translate nothing */
+      const command = 'kubectl get pods';`;
+    expect(notesIn(source)).toEqual({ notes: ['it went well'], subjects: ['heal', 'stop it'] });
   });
 });
 

@@ -1,3 +1,4 @@
+import { listed } from './lists.ts';
 import { type Forms, type Names, selectKey } from './names.ts';
 import { withoutStop } from './writing.ts';
 
@@ -17,6 +18,9 @@ export type MessagesOf<Facts, Said = string> = {
 /** Fields that choose among the cases of a message. */
 const CHOICES = ['because', 'change', 'outcome'];
 
+/** Fields in which the engine has put commas between several names. */
+const LISTS = ['containers', 'dropped', 'has', 'modes', 'nodes', 'offered', 'open', 'ports', 'servers', 'split'];
+
 /** Says a fact with its message. */
 export function sayWith<Facts, Said>(
   messages: MessagesOf<Facts, Said>,
@@ -28,6 +32,7 @@ export function sayWith<Facts, Said>(
     if (typeof value !== 'string') continue;
     if (name === 'who' || name === 'whom') Object.assign(values, names.forms(name, [value]));
     else if (name === 'message') values[name] = withoutStop(value);
+    else if (LISTS.includes(name)) values[name] = listed(value.split(', '));
     else if (CHOICES.includes(name)) values[name] = selectKey(value);
   }
   return messages[fact.say](values as never, fact as never);

@@ -2,6 +2,7 @@
 
 import type { Condition, Range, Where } from '../../model/steps/conditions.ts';
 import { asWritten } from '../../model/text/as-written.ts';
+import { listed } from '../../words/lists.ts';
 import type { Check } from '../format/calls.ts';
 import { fieldWordsOf } from '../format/field-words.ts';
 import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
@@ -73,7 +74,7 @@ function limitsOf({ node, namespace, from, as, ran, succeeds, contains, where = 
     namespace && namespace !== '*' && WORDS.namespace(namespace),
     from && WORDS.from(from),
     as && WORDS.as(as),
-    contains !== undefined && ((ran ?? succeeds) ? WORDS.printing : WORDS.tests.contains)([contains].flat().join(', ')),
+    contains !== undefined && ((ran ?? succeeds) ? WORDS.printing : WORDS.tests.contains)(listed([contains].flat())),
     ...Object.entries(where).map(
       ([path, test]) => `(${fieldInWords(path)}${test === true ? '' : `: ${testOf(test)}`})`,
     ),
@@ -91,7 +92,7 @@ export function testOf(test: Where[string]): string {
   const parts = Object.entries(test).map(([name, value]) => {
     if (name === 'exists') return value ? WORDS.isSet : WORDS.notSet;
     if (name === 'is') return String(value);
-    const text = [value].flat().map(asWritten).join(', ');
+    const text = listed([value].flat().map(asWritten));
     return name in WORDS.tests ? WORDS.tests[name as keyof typeof WORDS.tests](text) : `${name}: ${text}`;
   });
   return parts.join(', ');

@@ -1,6 +1,6 @@
 import english from '../../languages/en/lessons.json' with { type: 'json' };
 import { catalogue } from '../../words/catalogue.ts';
-import { anyOf } from '../../words/lists.ts';
+import { anyOf, listed } from '../../words/lists.ts';
 
 const MESSAGES = catalogue('lessons', english);
 
@@ -16,10 +16,10 @@ export const TEXT = {
       typeName(given),
       wanted.includes('string') && given !== 'null' && given !== 'array',
     ),
-  unknown: (field: string, name: string, known: readonly string[]) => MESSAGES.unknown(field, name, known.join(', ')),
-  oneOf: (name: string, fields: readonly string[]) => MESSAGES.oneOf(name, fields.join(', ')),
+  unknown: (field: string, name: string, known: readonly string[]) => MESSAGES.unknown(field, name, listed(known)),
+  oneOf: (name: string, fields: readonly string[]) => MESSAGES.oneOf(name, listed(fields)),
   value: (given: unknown, name: string, known: readonly unknown[]) =>
-    MESSAGES.value(String(given).slice(0, 60), name, known.join(', ')),
+    MESSAGES.value(String(given).slice(0, 60), name, listed(known)),
   between: (name: string, type: string, least: number, most: number) =>
     MESSAGES.between(name, typeName(type), least, most),
   entries: (name: string, least: number, most: number) =>

@@ -11,6 +11,7 @@ import { isCustomRoute } from '../../model/network/route-rules.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { listed } from '../../words/lists.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../kit/custom-resources.ts';
 import { connected } from './layout/connected.ts';
 import { mermaidOf } from './mermaid.ts';
@@ -46,7 +47,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
     for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
   const left = customs.filter((one) => !graph.parts.has(keyIn(one)));
   const extras = new Set(left.flatMap((one) => (isExtra(one) && all.length > 0 ? one.kind : [])));
-  if (extras.size > 0) notes.push(WORDS.also([...extras].join(', ')));
+  if (extras.size > 0) notes.push(WORDS.also(listed([...extras])));
   const off = map.workloads.filter((one) => isTurnedOff(one, customs)).map((one) => graph.part(keyIn(one)));
   const whole = {
     parts: [...graph.parts.values(), ...customParts(left.filter(({ kind }) => !extras.has(kind)))],
@@ -61,7 +62,7 @@ export function graphOf(state: ClusterState, hasSettings = true): Graph {
   if (isInferred || uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
   const gaps = [...new Set(all.flatMap((one) => listedIn(one, LEFT_OUT)))];
   if (gaps.length > 0)
-    notes.push(WORDS.notImported(gaps.slice(0, MOST_LISTED).join(', '), Math.max(0, gaps.length - MOST_LISTED)));
+    notes.push(WORDS.notImported(listed(gaps.slice(0, MOST_LISTED)), Math.max(0, gaps.length - MOST_LISTED)));
   const plain = withoutRepeats(withoutCommonImage(withShardsAsOne(merged(withPublishedOnCards(whole)))));
   return {
     ...plain,

@@ -1,5 +1,7 @@
 /** The diagram for a README: the apps alone, without the control plane, the nodes, status or controls. */
+
 import { ADDED_CALLS } from '../../model/apps/calls.ts';
+import { listed } from '../../words/lists.ts';
 import { INK, SOFT } from '../kit/colours.ts';
 import { text } from '../kit/drawing/row.ts';
 import { bottom, type Point, rect, type Size } from '../kit/geometry.ts';
@@ -57,7 +59,7 @@ function sceneOf(graph: Graph, room: Size): Scene {
 function adviceOf({ uncalled = [] }: Graph): string | undefined {
   const names = uncalled.slice(0, MOST_NAMED);
   if (names.length === 0) return undefined;
-  return WORDS.uncalled(names.join(', ') + (uncalled.length > MOST_NAMED ? ', …' : ''), ADDED_CALLS, names[0] ?? '');
+  return WORDS.uncalled(listed(names) + (uncalled.length > MOST_NAMED ? ', …' : ''), ADDED_CALLS, names[0] ?? '');
 }
 
 function titleBox({ name, workloads, jobs }: Title, x: number, y: number): Box {

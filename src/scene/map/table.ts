@@ -3,6 +3,7 @@
 import { groupBy } from '../../model/lists.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
+import { listed } from '../../words/lists.ts';
 import type { SceneTable } from '../kit/scene.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { serviceLabel } from './contents/bars.ts';
@@ -30,7 +31,7 @@ export function tableOf<C extends Column>(
   const cellsOf = (row: ShownRow): string[] => {
     const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
     const notes = [statusOf(state, row), ...row.notes].map(({ words }) => words);
-    if (called.length > 0) notes.push(TEXT.row.calls(called.join(', ')));
+    if (called.length > 0) notes.push(TEXT.row.calls(listed(called)));
     return [
       titleOf(row).join(' ').trim(),
       row.apps.length > 0 || row.folded ? notes.join('; ') : '',

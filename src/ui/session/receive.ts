@@ -1,7 +1,7 @@
-import { translatedSubject } from '../../words/output.ts';
 import type { FrameEvent, SourceEvent } from '../../model/channel/source.ts';
 import type { MessageView } from '../../model/cluster.ts';
 import { HORIZON_MINUTES } from '../../model/protocol/forward.ts';
+import { translatedSubject } from '../../words/output.ts';
 import { waitForRetry } from '../kit/failures/missing-scripts.ts';
 import { STORY_TEXT } from '../kit/story-text.ts';
 import { KEPT_SKIPS } from './playback.ts';
@@ -23,7 +23,10 @@ export function receive(session: Session, event: SourceEvent): void {
       hearStory(session, event);
       break;
     case 'history': {
-      const branches = event.history.branches.map((one) => ({ ...one, name: one.name.replace(WITHOUT_NUMBER, translatedSubject) }));
+      const branches = event.history.branches.map((one) => ({
+        ...one,
+        name: one.name.replace(WITHOUT_NUMBER, translatedSubject),
+      }));
       const view = { ...event.history, branches };
       mirror.know(view.branches);
       past.setState({ view, ...(view.begun !== undefined && { begun: view.begun }) });

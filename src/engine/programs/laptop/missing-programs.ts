@@ -7,24 +7,30 @@ import { wordsOf } from '../../os/shell/tools/io.ts';
 /** Names with blanks between them, and what follows "NAME is not available here." */
 const ADVICE: Readonly<Record<string, string>> = {
   'kubeseal sops age': 'Create the Secret itself with kubectl create secret generic NAME --from-literal=KEY=VALUE.',
-  'vault': 'Keep the values in a Secret: kubectl create secret generic NAME --from-literal=KEY=VALUE.',
+  vault: 'Keep the values in a Secret: kubectl create secret generic NAME --from-literal=KEY=VALUE.',
   'cfssl cfssljson mkcert keytool step certbot easyrsa cmctl': 'Make keys and certificates with openssl req.',
-  'oc': 'Use kubectl, which has the same commands except for those of OpenShift.',
+  oc: 'Use kubectl, which has the same commands except for those of OpenShift.',
   'k9s lens octant kubetui': 'The map shows the cluster, and so does watch kubectl get pods -A.',
   'kubetail kail': 'Use stern NAME, or kubectl logs -f -l LABEL=VALUE.',
-  'kubecolor': 'Use kubectl.',
+  kubecolor: 'Use kubectl.',
   'kubeval kubeconform kube-linter kube-score': 'Check a manifest with kubectl apply --dry-run=server -f FILE.',
   'k3d k3s k0s microk8s colima rke rke2 talosctl crc': 'A cluster is running already. kind create cluster replaces it.',
   'aws az gcloud doctl eksctl kops ibmcloud': 'There is no cloud account, but kubectl already reaches a cluster.',
   'terraform tofu pulumi ansible ansible-playbook': 'A cluster is running already, so go on with the kubectl commands.',
-  'argocd argo flux tkn kn kapp skaffold tilt devspace': 'Deploy the manifests with kubectl apply -f or -k, or with helm.',
-  'helmfile': 'Install each release with helm upgrade --install.',
-  'istioctl linkerd consul': 'A service mesh is not modelled. An HTTPRoute can split traffic, and a NetworkPolicy restrict it.',
-  'cilium hubble calicoctl': 'Use kubectl with ordinary NetworkPolicies, and look at the routes with ssh NODE ip route.',
-  'velero': 'Save objects with kubectl get -o yaml, or everything with etcdctl snapshot save on a control-plane node.',
-  'trivy grype syft cosign kube-bench kubescape kubesec falco': 'Images and nodes have no real content to scan, so skip this step.',
-  'buildah nerdctl kaniko pack ko skopeo crane docker-compose': 'Use a public image, or describe yours in the ConfigMap orrery-images.',
-  'go node npm npx yarn java mvn gradle dotnet cargo ruby perl php gcc': 'Your own code cannot run, but the ConfigMap orrery-images can describe its image.',
+  'argocd argo flux tkn kn kapp skaffold tilt devspace':
+    'Deploy the manifests with kubectl apply -f or -k, or with helm.',
+  helmfile: 'Install each release with helm upgrade --install.',
+  'istioctl linkerd consul':
+    'A service mesh is not modelled. An HTTPRoute can split traffic, and a NetworkPolicy restrict it.',
+  'cilium hubble calicoctl':
+    'Use kubectl with ordinary NetworkPolicies, and look at the routes with ssh NODE ip route.',
+  velero: 'Save objects with kubectl get -o yaml, or everything with etcdctl snapshot save on a control-plane node.',
+  'trivy grype syft cosign kube-bench kubescape kubesec falco':
+    'Images and nodes have no real content to scan, so skip this step.',
+  'buildah nerdctl kaniko pack ko skopeo crane docker-compose':
+    'Use a public image, or describe yours in the ConfigMap orrery-images.',
+  'go node npm npx yarn java mvn gradle dotnet cargo ruby perl php gcc':
+    'Your own code cannot run, but the ConfigMap orrery-images can describe its image.',
   'make task just': 'Look up the commands of the target in its file, and type them.',
   'brew choco winget scoop snap yum dnf apk pip pip3 gem asdf arkade': 'Nothing needs installing, so skip this step.',
   'code gedit subl notepad micro pico nvim': 'Edit a file with vi FILE.',
@@ -36,16 +42,16 @@ const ADVICE: Readonly<Record<string, string>> = {
   'traceroute tracepath mtr tcpdump arp brctl': 'Use ping and ip route. The map shows the path of each request.',
   'lsblk mount findmnt fdisk': 'df -h lists the disks, and kubectl exec POD -- mount lists the mounts of a container.',
   'zip unzip': 'Use tar with a .tar.gz file, or git clone.',
-  'man': 'Use kubectl help COMMAND or kubectl explain KIND.',
-  'bc': 'Calculate with echo $((1 + 2)), or with awk.',
+  man: 'Use kubectl help COMMAND or kubectl explain KIND.',
+  bc: 'Calculate with echo $((1 + 2)), or with awk.',
   'od strings': 'Use xxd or hexdump -C.',
   'json_pp jless fx jp': 'Use jq.',
   'bat batcat pbcopy xclip': 'Print the text with cat.',
   'rg ag': 'Use grep -r.',
-  'rsync': 'Use cp -r, or scp for a node.',
-  'pwgen': 'Use openssl rand -base64 18.',
-  'mkpasswd': 'Use openssl passwd or htpasswd.',
-  'gh': 'git clone downloads a public repository from GitHub.',
+  rsync: 'Use cp -r, or scp for a node.',
+  pwgen: 'Use openssl rand -base64 18.',
+  mkpasswd: 'Use openssl passwd or htpasswd.',
+  gh: 'git clone downloads a public repository from GitHub.',
 };
 
 const INSTALLERS = /^(apt|apt-get|apt-key|dpkg|gpg|lsb_release)$/;

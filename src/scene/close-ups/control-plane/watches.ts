@@ -1,5 +1,7 @@
 /** Who has heard of a request's write through a watch. */
+
 import { componentOf } from '../../../model/machines/address.ts';
+import { listed } from '../../../words/lists.ts';
 import { ACTING_SURFACE, BRAND, FAINT, INK, SOFT } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { either, row } from '../../kit/drawing/row.ts';
@@ -24,7 +26,7 @@ export function watchBoxes({ request }: Context, room: Rect): Box[] {
     const names = [...new Set(own.map(({ component }) => component))].map((name) =>
       WORDS.watches.times(name, own.filter(({ component }) => component === name).length),
     );
-    const name = watcher === 'others' ? names.join(', ') || WORDS.watches.others : nameOfPart(watcher);
+    const name = watcher === 'others' ? listed(names) || WORDS.watches.others : nameOfPart(watcher);
     const types = [...new Set(own.map(({ type }) => type))].join(', ');
     const heard = types
       ? mono(types, { colour: BRAND, isBold: true })

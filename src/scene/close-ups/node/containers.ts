@@ -1,7 +1,9 @@
 /** The containers of a pod, in the order in which they start. */
+
 import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import type { ContainerDetails, PodDetails } from '../../../model/protocol/node-details.ts';
+import { listed } from '../../../words/lists.ts';
 import { BAD, FAINT, INK, LINE, SOFT, SURFACE, TRACK, WARN, WIRE } from '../../kit/colours.ts';
 import { code, icon, optional, row, SMALL, stepNumber, text, title } from '../../kit/drawing/row.ts';
 import { columns, rect } from '../../kit/geometry.ts';
@@ -115,7 +117,7 @@ export function containerCard(
       [restarts && note(restarts, INK)],
     );
     const sources = environmentSources(spec);
-    if (sources.length > 0) sheet.paragraph(WORDS.environment(sources.join(', ')), {}, 2);
+    if (sources.length > 0) sheet.paragraph(WORDS.environment(listed(sources)), {}, 2);
     spoken.push(...troubleLines(context, sheet, container));
     if (details?.usage !== undefined) spoken.push(...meters(context, sheet, spec, details.usage));
     spoken.push(...probeLines(sheet, spec, details));

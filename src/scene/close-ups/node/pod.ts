@@ -1,7 +1,9 @@
 /** The open pod. Its frame is the sandbox, which owns the address. */
+
 import type { Pod, Volume } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
+import { listed } from '../../../words/lists.ts';
 import { statusOf } from '../../kit/cards/pods.ts';
 import { FAINT, INK, mix, SOFT, WARN, WIRE } from '../../kit/colours.ts';
 import { ABSENT } from '../../kit/drawing/boxes.ts';
@@ -112,7 +114,7 @@ function volumes({ focus }: NodeContext, sheet: CardWriter, { spec }: Pod): void
     return [...users].map(([path, names]) => ({
       source,
       path,
-      where: containers.length > 1 && WORDS.in(names.join(', ')),
+      where: containers.length > 1 && WORDS.in(listed(names)),
     }));
   });
   if (lines.length === 0) return;

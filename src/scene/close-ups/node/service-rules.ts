@@ -3,6 +3,7 @@
 import type { EndpointRule, Picker, PortTree } from '../../../model/protocol/node-details.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import type { Match } from '../../../model/views/packet.ts';
+import { listed } from '../../../words/lists.ts';
 import { ACTING_SURFACE, BRAND, FAINT, INK, LINE, SOFT, SURFACE, WARN, WIRE } from '../../kit/colours.ts';
 import { ground } from '../../kit/drawing/boxes.ts';
 import { centred, code, group, type Item, icon, optional, row, SMALL, text, title } from '../../kit/drawing/row.ts';
@@ -64,7 +65,7 @@ export function openPort(context: NodeContext, sheet: CardWriter, port: PortTree
   const label = [called, first, ...ways].join(', ');
   sheet.add([{ id: key, layer: 'item', ...area, marks, label, selects: { type: 'object', key } }], 0);
   const way = wayOf(port, options.met);
-  if (way.length > 0) sheet.paragraph(WORDS.way(way.join(', ')), { colour: BRAND }, 2, INDENT);
+  if (way.length > 0) sheet.paragraph(WORDS.way(listed(way)), { colour: BRAND }, 2, INDENT);
   const refusal = entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP');
   if (refusal !== undefined) {
     const says = `${refusal.jump}: ${refusal.jump === 'REJECT' ? WORDS.rejects : WORDS.drops}`;

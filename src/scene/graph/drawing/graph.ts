@@ -1,4 +1,5 @@
 /** Lays a graph out and draws it, for a README and for the stage alike. */
+import { listed } from '../../../words/lists.ts';
 import { INK, mix, OUTLINE, SOFT } from '../../kit/colours.ts';
 import { ground } from '../../kit/drawing/boxes.ts';
 import { optional } from '../../kit/drawing/row.ts';
@@ -87,7 +88,7 @@ function labelOf(part: Part, arrows: readonly Arrow[]): string {
     .filter(({ from, type }) => membersOf(from).some(({ id }) => id === part.id) && type !== 'guess')
     .flatMap(({ to }) => membersOf(to).map(({ name }) => name));
   const words = [part.name, part.kind, ...part.rows.map(({ name }) => name)].filter(Boolean).join(', ');
-  return callees.length === 0 ? words : WORDS.leadsTo(words, callees.join(', '));
+  return callees.length === 0 ? words : WORDS.leadsTo(words, listed(callees));
 }
 
 /** The title takes the first stretch along the top that no line crosses and that is wide enough, or else the widest. */

@@ -1,9 +1,11 @@
 /** What a card says about a workload's image, requests, strategy and data. */
+
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { dataPlaceOf, isFragile } from '../../../model/apps/workload-data.ts';
 import { isAssumed } from '../../../model/objects/assumed.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
+import { listed } from '../../../words/lists.ts';
 import type { App } from '../../kit/apps.ts';
 import { INK, WARN } from '../../kit/colours.ts';
 import { group, type Item } from '../../kit/drawing/row.ts';
@@ -37,7 +39,7 @@ export function factsOf(app: App): string[] {
   );
   return [
     others.length > 0 ? `${image} +${others.length}` : image,
-    amounts.length > 0 ? WORDS.large.requests(amounts.join(', ')) : WORDS.large.noRequests,
+    amounts.length > 0 ? WORDS.large.requests(listed(amounts)) : WORDS.large.noRequests,
   ];
 }
 
@@ -50,7 +52,7 @@ function sharersOf({ apps }: AppsContext, app: App, { name, isObject }: Row): st
     object.metadata.namespace === app.object.metadata.namespace &&
     (podTemplateOf(object)?.spec?.volumes ?? []).some((one) => one.persistentVolumeClaim?.claimName === name);
   const others = isObject ? apps.all.filter((one) => one.key !== app.key && mounts(one)) : [];
-  return others.map(({ object }) => object.metadata.name).join(', ');
+  return listed(others.map(({ object }) => object.metadata.name));
 }
 
 /** The size or the type of the largest volume. Data that stays on a node or goes with its pod stands out. */

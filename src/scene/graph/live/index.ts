@@ -1,4 +1,5 @@
 /** The Apps view: the graph of calls on the stage, with the state of the running cluster. */
+import { listed } from '../../../words/lists.ts';
 import { BAD } from '../../kit/colours.ts';
 import { customResourcesIn, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
 import { bottom, rect, right, type Size } from '../../kit/geometry.ts';
@@ -137,7 +138,7 @@ function legendOf(
     ...legendOfLines(graph, wires, width),
     wires.some(({ colour }) => colour === BAD) && line([lineSample([BAD]), note(WORDS.large.broken)]),
     monitoring.length > 0 &&
-      sentence(WORDS.monitoring(monitoring.length, [...new Set(monitoring.map(({ kind }) => kind))].join(', ')), width),
+      sentence(WORDS.monitoring(monitoring.length, listed([...new Set(monitoring.map(({ kind }) => kind))])), width),
   ];
 }
 

@@ -10,6 +10,7 @@ import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/
 import { relations } from '../../../model/objects/relations.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import { listed } from '../../../words/lists.ts';
 import type { App } from '../../kit/apps.ts';
 import { secretsIn } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -122,7 +123,7 @@ function rolesOf({ store }: AppsContext, account: string): string {
     ({ ref }) =>
       (store.get(ref.kind, ref.namespace ?? '', ref.name) as Api.RoleBinding | undefined)?.roleRef.name ?? [],
   );
-  return roles.length === 0 ? WORDS.need.identity : WORDS.need.roles([...new Set(roles)].join(', '));
+  return roles.length === 0 ? WORDS.need.identity : WORDS.need.roles(listed([...new Set(roles)]));
 }
 
 /** What it names and does not exist. */

@@ -1,4 +1,5 @@
 /** The sentences on a card that say what is wrong with a Service, a policy, a Gateway or a route. */
+
 import type { Gateway, GatewayClass, HTTPRoute } from '../../../model/api/gateway.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
@@ -13,6 +14,7 @@ import {
 } from '../../../model/network/gateways.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
+import { listed } from '../../../words/lists.ts';
 import type { App } from '../../kit/apps.ts';
 import { blockText, type Call } from './calls.ts';
 import type { AppsContext } from './context.ts';
@@ -61,7 +63,7 @@ export function serviceProblem(service: Service, app: App): Problem | undefined 
   if (spec.clusterIP === 'None' || declared.length === 0 || targets.length === 0 || targets.some(isDeclared))
     return undefined;
   if (targets.some((target) => describedPortsOf(app).includes(`${target}`))) return undefined;
-  const numbers = declared.map(({ containerPort }) => containerPort).join(', ');
+  const numbers = listed(declared.map(({ containerPort }) => containerPort));
   return { key, says: WORDS.service.otherPort(metadata.name, `${targets[0]}`, numbers), isCertain: false };
 }
 
@@ -70,7 +72,7 @@ export function policyProblems(calls: readonly Call[]): Problem[] {
   const byPolicy = groupBy(calls, ({ blockedBy }) => blockedBy?.policy);
   return [...byPolicy.values()].flatMap((all) => {
     const block = all[0]?.blockedBy;
-    const callers = [...new Set(all.map(({ from }) => splitKey(from).name))].join(', ');
+    const callers = listed([...new Set(all.map(({ from }) => splitKey(from).name))]);
     return block ? { key: block.policy, says: blockText(block, callers), isCertain: true } : [];
   });
 }

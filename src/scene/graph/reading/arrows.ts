@@ -1,4 +1,5 @@
 /** Finds all calls and ways in that the objects' specs state. */
+
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { apiServerCallsTo } from '../../../model/apps/api-clients.ts';
 import { callId } from '../../../model/apps/calls.ts';
@@ -9,6 +10,7 @@ import { hasArrows, keepsData, mayBeLink } from '../../../model/apps/outside-cal
 import { podCallsOf } from '../../../model/apps/pod-calls.ts';
 import { setupJobsOf, startOrderOf } from '../../../model/apps/side-calls.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { listed } from '../../../words/lists.ts';
 import { calledByServer } from '../../kit/operated.ts';
 import { WORDS } from '../text.ts';
 import type { GraphBuilder } from './builder.ts';
@@ -50,7 +52,7 @@ function addCalls(graph: GraphBuilder): string[] {
   const waits = startOrderOf(graph.map);
   for (const from of workloads.map(keyIn)) {
     const awaited = calls.filter((one) => one.from === from && waits.has(callId(from, one.service)));
-    const names = awaited.map(({ service }) => splitKey(service).name).join(', ');
+    const names = listed(awaited.map(({ service }) => splitKey(service).name));
     if (names) graph.part(from).rows.push({ sign: 'text', name: WORDS.startsAfter(names) });
   }
   const jobs = setupJobsOf(graph.map);

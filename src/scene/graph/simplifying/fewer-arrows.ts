@@ -1,4 +1,5 @@
 /** Ways to say the same with fewer arrows. */
+import { listed } from '../../../words/lists.ts';
 import { sharedPrefixOf } from '../../kit/prefix.ts';
 import { type Arrow, type Graph, type MayMerge, membersOf, type Part, type Row } from '../reading/parts.ts';
 import { withFewSharedLines } from '../reading/shared-addresses.ts';
@@ -60,7 +61,7 @@ function headingOf(member: Part, lines: readonly Arrow[]): string | undefined {
   const { shared } = lines.find((one) => one.from === member && one.shared) ?? {};
   if (shared) return WORDS.sharing(shared);
   const others = lines.map(({ from, to }) => (from === member ? to : from));
-  const names = others.map(({ name, shortName = name }) => shortName).join(', ');
+  const names = listed(others.map(({ name, shortName = name }) => shortName));
   if (names.length > LONGEST_HEADING || lines.some(({ type }) => type !== 'call')) return undefined;
   if (lines.every(({ from }) => from === member)) return WORDS.group.calls(names);
   return lines.every(({ to }) => to === member) ? WORDS.group.called(names) : undefined;

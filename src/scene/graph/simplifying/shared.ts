@@ -1,4 +1,5 @@
 /** Keeps the cards small. The names of ConfigMaps and Secrets go into a table, and what workloads have in common is said once. */
+import { listed } from '../../../words/lists.ts';
 import { sharedPrefixOf, shortNameOf } from '../../kit/prefix.ts';
 import type { Graph, Part, Row, Shared } from '../reading/parts.ts';
 import { WORDS } from '../text.ts';
@@ -139,9 +140,7 @@ function whoOf(users: readonly Part[], all: readonly Part[], nameOf: (part: Part
   const others = all.filter((one) => !users.includes(one));
   if (others.length === 0) return WORDS.shared.all;
   if (Math.min(others.length, users.length) > MOST_USERS) return WORDS.workloads(users.length);
-  return others.length + 2 < users.length
-    ? WORDS.shared.allBut(others.map(nameOf).join(', '))
-    : users.map(nameOf).join(', ');
+  return others.length + 2 < users.length ? WORDS.shared.allBut(listed(others.map(nameOf))) : listed(users.map(nameOf));
 }
 
 const FOR_ANY_VOLUME = /^(pvc?|claim\d?|vol|volume|data|storage|persistent)$/;

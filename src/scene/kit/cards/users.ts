@@ -4,6 +4,7 @@ import { callId } from '../../../model/apps/calls.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
+import { listed } from '../../../words/lists.ts';
 import type { Action } from '../scene.ts';
 import { TEXT } from '../text.ts';
 import type { Context } from './context.ts';
@@ -65,7 +66,7 @@ export function assumptionOf(users: UsersView | undefined): Assumption | undefin
   return {
     words: TEXT.users.ifOptional(names.length, shortened(names[0] ?? '')),
     short: TEXT.users.ifCallsOptional(names.length),
-    explanation: TEXT.users.assumesOptional(names.length, names.join(', ')),
+    explanation: TEXT.users.assumesOptional(names.length, listed(names)),
     action: { do: 'switch-calls', ids: users.optionalCalls.map(({ from, to }) => callId(from, to)), isOn: true },
   };
 }

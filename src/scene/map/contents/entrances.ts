@@ -8,6 +8,7 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
+import { listed } from '../../../words/lists.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
 
@@ -76,7 +77,7 @@ function weightOf(route: KubernetesObject, service: string): string | undefined 
 function ownEntrance(state: ClusterState, service: Service): Entrance | undefined {
   const { type, ports = [] } = service.spec;
   const entrance = { key: keyIn(service), service: keyIn(service), kind: TEXT.nodePort };
-  const nodePorts = ports.flatMap(({ nodePort }) => nodePort ?? []).join(', ');
+  const nodePorts = listed(ports.flatMap(({ nodePort }) => nodePort ?? []));
   if (type === 'NodePort') return { ...entrance, words: nodePorts, isNodePort: true };
   if (type !== 'LoadBalancer') return undefined;
   const { ip, hostname } = service.status?.loadBalancer?.ingress?.[0] ?? {};

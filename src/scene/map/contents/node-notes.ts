@@ -6,6 +6,7 @@ import { componentOf } from '../../../model/machines/address.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import type { Fault } from '../../../model/state/faults.ts';
 import { LINK_FAULTS } from '../../../model/state/links.ts';
+import { listed } from '../../../words/lists.ts';
 import { BAD, FAINT, SOFT, WARN } from '../../kit/colours.ts';
 import { verdictOnNode } from '../../kit/node-verdicts.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -98,7 +99,7 @@ export function taintsOf(nodes: readonly Node[]): Note | undefined {
   if (keys.length === 0) return undefined;
   const short = keys.length > 1 ? TEXT.capacity.taintCount(keys.length) : undefined;
   return {
-    words: TEXT.capacity.taints(keys.length, keys.join(', ')),
+    words: TEXT.capacity.taints(keys.length, listed(keys)),
     short,
     shortest: SHARED.node.tainted,
     colour: WARN,

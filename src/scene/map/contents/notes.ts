@@ -5,6 +5,7 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import { listed } from '../../../words/lists.ts';
 import { BAD, SOFT, WARN } from '../../kit/colours.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -107,7 +108,7 @@ export function notesOf({ state, focus }: Sheet, row: Row, calls: readonly Call[
     notes.push({ words: TEXT.row.scaledToZero, colour: BAD });
   if (isOutOfDate(state, row)) notes.push({ words: TEXT.row.outOfDate, short: TEXT.row.old, colour: WARN });
   if (missing.length > 0) {
-    const words = TEXT.row.callsMissing(missing.join(', '));
+    const words = TEXT.row.callsMissing(listed(missing));
     notes.push({ words, short: TEXT.row.lacksServices(missing.length), colour: WARN });
   }
   return notes;

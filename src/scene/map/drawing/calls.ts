@@ -2,6 +2,7 @@
 
 import { splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
+import { listed } from '../../../words/lists.ts';
 import { SOFT } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
@@ -77,7 +78,7 @@ function addComingCalls({ sheet, contents, layout, cells }: MapDrawing, row: Pla
   const taken = (cells.get(row.id) ?? []).filter(({ items }) => items.length > 0).map(({ column }) => column);
   const free = layout.columns.find((column) => !taken.includes(column));
   if (names.length === 0 || free === undefined) return;
-  const note = { words: TEXT.row.nextRunCalls(names.join(', ')), short: `→ ${names.join(', ')}`, colour: SOFT };
+  const note = { words: TEXT.row.nextRunCalls(listed(names)), short: `→ ${names.join(', ')}`, colour: SOFT };
   const at = point(centre(free.area).x, centre(row.cells).y);
   sheet.add(`coming-calls/${row.id}`, noteText(at, note, free.area.width - 48, 'middle'));
 }

@@ -3,6 +3,7 @@
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
+import { listed as withCommas } from '../../../words/lists.ts';
 import { BAD, CANVAS, FAINT, INK, mix, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
@@ -207,7 +208,7 @@ const calledBy = ({ calls }: Contents, { id }: PlacedRow): string[] =>
 function withCalls({ contents }: MapDrawing, row: PlacedRow, status: Note): Note {
   const called = calledBy(contents, row);
   if (called.length === 0 || status.colour !== SOFT) return status;
-  return { ...status, words: `${status.words} · ${TEXT.row.calls(called.join(', '))}`, short: status.words };
+  return { ...status, words: `${status.words} · ${TEXT.row.calls(withCommas(called))}`, short: status.words };
 }
 
 function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | undefined): string[] {
@@ -216,7 +217,7 @@ function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | 
   const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
   for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
   const called = calledBy(contents, row);
-  if (called.length > 0) spoken.push(TEXT.row.calls(called.join(', ')));
+  if (called.length > 0) spoken.push(TEXT.row.calls(withCommas(called)));
   if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
   return spoken;
 }

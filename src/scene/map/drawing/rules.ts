@@ -4,6 +4,7 @@ import { isReady } from '../../../model/api/conditions.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import { listed } from '../../../words/lists.ts';
 import { ageText } from '../../kit/api-time.ts';
 import { type App, selects } from '../../kit/apps.ts';
 import {
@@ -249,7 +250,7 @@ function addCard(map: MapDrawing, rule: NodeRule, column: PlacedColumn, room: Re
   sheet.add('rule-card', drawing, {
     area,
     aliases: [`rules/${node}`],
-    label: TEXT.rules.spelled(host, title, current.join(', ')),
+    label: TEXT.rules.spelled(host, title, listed(current)),
     action: showing(rule, keyIn(service)),
   });
   if (hasLeader) sheet.lines('rule-card/line', line(leader, { stroke: SOFT, strokeWidth: 1.5, radius: 10 }));

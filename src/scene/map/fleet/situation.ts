@@ -1,4 +1,5 @@
 /** What goes on in a fleet as a whole. Among thousands of messages, the newest one says little about that. */
+import { listed } from '../../../words/lists.ts';
 import type { App } from '../../kit/apps.ts';
 import type { Evictions } from '../../kit/evictions.ts';
 import type { Situation } from '../../kit/scene.ts';
@@ -24,7 +25,7 @@ function ofOutage(zones: readonly Zone[], evictions: Evictions): Situation | und
   const words = WORDS.situation;
   const off = zones.flatMap(({ nodes }) => nodes.filter(({ isOn }) => !isOn));
   if (off.length === 0) return undefined;
-  const names = zones.map(({ name }) => name).join(', ');
+  const names = listed(zones.map(({ name }) => name));
   const isWhole = zones.every(({ nodes }) => nodes.every(({ isOn }) => !isOn));
   const lead = isWhole ? words.zonesOff(names, zones.length) : words.nodesOff(names, off.length);
   if (off.every(({ isReady }) => isReady)) return { lead, rest: words.unnoticed };

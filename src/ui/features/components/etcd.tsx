@@ -4,6 +4,8 @@ import { viewOf } from '../../../model/views/components.ts';
 import type { EtcdMember, EtcdView } from '../../../model/views/etcd.ts';
 import type { Mirror } from '../../../replay/mirror/mirror.ts';
 import { inUnit } from '../../../words/duration.ts';
+import { listed } from '../../../words/lists.ts';
+import { withStop } from '../../../words/writing.ts';
 import { useSession } from '../../session/context.ts';
 import { isLeading, shownOf } from '../../session/processes.ts';
 import { useSecond } from '../../session/use-slow.ts';
@@ -130,7 +132,7 @@ function Election({
   const said = members.filter(({ voter }) => voter).map(({ name }) => `${name}: ${T.voted(votes[name])}`);
   return (
     <Warn>
-      {T.election(round, isAsking)} {said.join(', ')}.
+      {T.election(round, isAsking)} {withStop(listed(said))}
     </Warn>
   );
 }

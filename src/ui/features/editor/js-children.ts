@@ -1,5 +1,7 @@
 /** Checks the children that a controller's code spells out against their schemas, before the API server refuses them. */
+
 import { parser } from '@lezer/javascript';
+import { listed } from '../../../words/lists.ts';
 import { type Definitions, type FieldSchema, fieldsOfKind, kindNames, schemaOfKind } from './fields.ts';
 import type { Finding } from './js-fields.ts';
 import { parentKindIn, type SyntaxNode } from './js-offers.ts';
@@ -70,13 +72,13 @@ export function mistakesOfChildren(definitions: Definitions, code: string): Find
       const known = Object.keys(schema.properties ?? {});
       if (own) check(kind, [...path, name], inner, own, depth + 1);
       else if (known.length > MOST_NAMED) say(node, TEXT.noField(place, name));
-      else say(node, `${TEXT.noField(place, name)} ${TEXT.has(known.join(', '))}`);
+      else say(node, `${TEXT.noField(place, name)} ${TEXT.has(listed(known))}`);
     }
     // What is spread or computed may bring the rest.
     if (properties.length < value.getChildren('Property').length || path.length === 0) return;
     const lacks = (name: string): boolean => !properties.some((one) => one.name === name);
     const missing = (schema.required ?? []).filter(lacks);
-    if (missing.length > 0) say(value, TEXT.needs(place, missing.join(', ')));
+    if (missing.length > 0) say(value, TEXT.needs(place, listed(missing)));
     if (JOB_PODS.test(place) && lacks('restartPolicy')) say(value, TEXT.needsRestartPolicy);
   }
 

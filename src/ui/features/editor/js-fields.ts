@@ -1,5 +1,7 @@
 /** Finds fields that a controller reads from its parent, but that the API server would never store there. */
+
 import { parser } from '@lezer/javascript';
+import { listed } from '../../../words/lists.ts';
 import { type Definitions, fieldsOfKind } from './fields.ts';
 import { parentKindIn } from './js-offers.ts';
 import { TEXT } from './js-text.ts';
@@ -28,7 +30,7 @@ export function unknownFieldsIn(definitions: Definitions, code: string): Finding
     if ((isRead || isUnpacked) && !known.includes(field))
       found.push({
         line: code.slice(0, from).split('\n').length,
-        message: TEXT.unknownField(kind, field, known.join(', ')),
+        message: TEXT.unknownField(kind, field, listed(known)),
       });
   }
   return found;

@@ -11,6 +11,7 @@ import { ensureSyntaxTree } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { type Command, type EditorView, showPanel } from '@codemirror/view';
 import { indentOf } from '../../../model/text/yaml-keys.ts';
+import { listed } from '../../../words/lists.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { apiServerVersions } from '../../session/versions.ts';
@@ -134,6 +135,6 @@ function sentenceOf({ path, schema, belongsIn }: FieldExplanation): string {
   const parent = path.at(-2) ?? TEXT.fields.object;
   if (schema === undefined) return belongsIn ? TEXT.fields.belongsIn(parent, belongsIn) : TEXT.fields.unknown(parent);
   const type = typeName(schema.type);
-  const values = schema.enum && TEXT.fields.values(schema.enum.join(', '));
+  const values = schema.enum && TEXT.fields.values(listed(schema.enum));
   return [schema.description, values].filter(Boolean).join(' ') || (type ? TEXT.fields.type(type) : '');
 }

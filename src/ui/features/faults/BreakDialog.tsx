@@ -2,6 +2,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { FaultKind } from '../../../model/cluster.ts';
 import type { Link, Selection } from '../../../model/state/selection.ts';
 import { faultWords } from '../../../words/index.ts';
+import { listed } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';
@@ -44,7 +45,7 @@ export default function BreakDialog() {
 
 function titleOf(what: Selection | Link | null): string {
   if (what === null) return TEXT.title;
-  const name = isLink(what) ? `${what.from.join(', ')} – ${what.to.join(', ')}` : targetName(what);
+  const name = isLink(what) ? `${listed(what.from)} – ${listed(what.to)}` : targetName(what);
   return name === '' ? TEXT.title : TEXT.titleOf(name);
 }
 

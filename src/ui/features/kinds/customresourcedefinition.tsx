@@ -2,6 +2,7 @@ import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { keysOfDefinition } from '../../../scene/kit/summaries.ts';
+import { listed } from '../../../words/lists.ts';
 import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
@@ -31,10 +32,7 @@ function Body({ object: definition }: SectionProps<CustomResourceDefinition>) {
             [TEXT.kind, names.kind],
             [TEXT.group, group],
             [TEXT.scope, scope],
-            [
-              TEXT.versions,
-              versions.map(({ name, served, storage }) => TEXT.version(name, served, storage)).join(', '),
-            ],
+            [TEXT.versions, listed(versions.map(({ name, served, storage }) => TEXT.version(name, served, storage)))],
           ]}
         />
       </Section>

@@ -20,6 +20,7 @@ import {
 } from '../../../model/network/gateways.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
+import { listed } from '../../../words/lists.ts';
 import { useSession } from '../../session/context.ts';
 import { useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
@@ -171,8 +172,8 @@ function GrantBody({ object }: SectionProps<ReferenceGrant>) {
     <Section title={TEXT.grants}>
       <Facts
         rows={[
-          [TEXT.mayRefer, from.map(({ kind, namespace }) => TEXT.inNamespace(kind, namespace)).join(', ')],
-          [TEXT.to, to.map(({ kind, name }) => (name ? `${kind} ${name}` : TEXT.every(kind))).join(', ')],
+          [TEXT.mayRefer, listed(from.map(({ kind, namespace }) => TEXT.inNamespace(kind, namespace)))],
+          [TEXT.to, listed(to.map(({ kind, name }) => (name ? `${kind} ${name}` : TEXT.every(kind))))],
         ]}
       />
     </Section>

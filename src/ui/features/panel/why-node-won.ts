@@ -1,4 +1,5 @@
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { listed } from '../../../words/lists.ts';
 import { TEXT } from './text.ts';
 
 const MOST_NAMED = 3;
@@ -14,7 +15,7 @@ export function whyNodeWon({ node, nodes }: SchedulingDecision): string | undefi
   if (winner.total === undefined) return undefined;
   const tied = others.filter(({ total }) => total === winner.total).map((one) => one.node);
   if (tied.length > 0) {
-    const named = tied.length > MOST_NAMED ? undefined : tied.join(', ');
+    const named = tied.length > MOST_NAMED ? undefined : listed(tied);
     return TEXT.won.tie({ node: winner.node, total: winner.total, others: named, count: tied.length });
   }
   const plugin = largestLeadOf(winner, second);

@@ -2,7 +2,7 @@ import english from '../../../languages/en/requests.json';
 import type { Failure } from '../../../model/cluster.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';
-import { allOf } from '../../../words/lists.ts';
+import { allOf, listed } from '../../../words/lists.ts';
 
 const MESSAGES = catalogue('requests', english);
 
@@ -65,7 +65,7 @@ function failureText(failure: Failure): string {
     case 'rejected':
       return failures.rejected(failure.machine, failure.service && nameOf(failure.service));
     case 'policy':
-      return failures.policy(failure.direction, failure.policies.join(', '));
+      return failures.policy(failure.direction, listed(failure.policies));
     case 'balancer':
       return failures.balancer(nameOf(failure.service), failure.why);
   }

@@ -1,5 +1,6 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { type OwnManifests, ownManifestsOf } from '../../../model/dump/own-manifests.ts';
+import { listed } from '../../../words/lists.ts';
 import { saveFile } from '../../kit/files.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
@@ -28,7 +29,7 @@ export function yamlOf(manifests: OwnManifests): string {
   const names = standIns.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
   const comments = [
     ...imageWarning(manifests),
-    ...(names.length > 0 ? [TEXT.standInsLeftOut(names.join(', '))] : []),
+    ...(names.length > 0 ? [TEXT.standInsLeftOut(listed(names))] : []),
     ...(objects.some(({ kind }) => kind === 'CustomResourceDefinition') ? [TEXT.applyTwice] : []),
   ];
   const header = comments.map((comment) => `# ${comment.replace(/\s/g, ' ')}\n`).join('');
@@ -36,4 +37,4 @@ export function yamlOf(manifests: OwnManifests): string {
 }
 
 const imageWarning = ({ orreryImages }: OwnManifests): string[] =>
-  orreryImages.length > 0 ? [TEXT.onlyInOrrery(orreryImages.length, orreryImages.join(', '))] : [];
+  orreryImages.length > 0 ? [TEXT.onlyInOrrery(orreryImages.length, listed(orreryImages))] : [];

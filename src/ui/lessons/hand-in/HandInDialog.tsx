@@ -4,6 +4,7 @@ import type { HandIn } from '../../../lessons/format/homework.ts';
 import { fileNameOf } from '../../../lessons/homework/file-name.ts';
 import { plainName } from '../../../lessons/homework/hand-in.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
+import { listed } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Field } from '../../kit/Field.tsx';
@@ -48,9 +49,9 @@ function Missing() {
           items.length > 0 && (
             <p key={why}>
               {TEXT.work.open[why](
-                items
-                  .map(({ kind, label, stop }) => `${HOMEWORK.items[kind](label)} (${lesson.stops[stop]?.name})`)
-                  .join(', '),
+                listed(
+                  items.map(({ kind, label, stop }) => `${HOMEWORK.items[kind](label)} (${lesson.stops[stop]?.name})`),
+                ),
               )}
             </p>
           ),

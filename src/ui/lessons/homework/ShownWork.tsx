@@ -1,9 +1,11 @@
 /** Says whose work the page shows, and what it did not earn. */
+
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { itemsOf } from '../../../lessons/format/homework.ts';
 import { isUnread, possibleOf, totalOf } from '../../../lessons/homework/gradebook.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
+import { listed } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
@@ -25,7 +27,7 @@ export default function ShownWork(): ReactNode {
   const missed = items.filter((item, i) => points?.[i] === 0 && item.points > 0 && !isUnread(row, item));
   const unread = items.filter((item) => isUnread(row, item));
   const namesOf = (some: typeof items): string =>
-    some.map(({ kind, label }) => HOMEWORK.items[kind](label).replace(' ', '\u00a0')).join(', ');
+    listed(some.map(({ kind, label }) => HOMEWORK.items[kind](label).replace(' ', '\u00a0')));
   return (
     <p ref={reveal} role="status" className={styles.shownWork}>
       <b>{TEXT.mark.opened(student || file)}</b> {points && TEXT.mark.earned(totalOf(points), possibleOf(items))}{' '}

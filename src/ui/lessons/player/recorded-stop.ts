@@ -159,7 +159,7 @@ function titleOf(fact: BeatFact): string {
     case 'manifest-applied':
       return TEXT.apply;
     case 'objects-kept':
-      return TEXT.write(fact.verb, `${fact.kinds.join(', ')} ${fact.names.join(', ')}`);
+      return TEXT.write(fact.verb, `${listed(fact.kinds)} ${listed(fact.names)}`);
     case 'copies-changed':
       return TEXT.scale(fact.app, fact.now);
     case 'version-changed':

@@ -69,7 +69,11 @@ export function* git(argv: readonly string[], io: Io): Run {
   const { tree, truncated } = Object('value' in json ? json.value : undefined) as Record<string, unknown>;
   /** @translate notes */
   if (!Array.isArray(tree))
-    return noAccess(listing.status === 0 ? whyNotFetched(listing) : `GitHub's API has answered with status ${listing.status}, and no list of files`);
+    return noAccess(
+      listing.status === 0
+        ? whyNotFetched(listing)
+        : `GitHub's API has answered with status ${listing.status}, and no list of files`,
+    );
   /** @translate notes */
   if (truncated) return fatal(`${repository} has more files than GitHub's API lists in one answer. ${BRING_IT}`);
   const entries = (tree as (Entry | null)[]).filter(
@@ -135,7 +139,10 @@ function notesOn(entries: readonly Entry[], fetched: readonly Entry[]): string[]
   const useful = new Set(usefulFiles(entries));
   const missing = entries.filter(({ path }) => !paths.has(path));
   const listed = (some: readonly Entry[], sentence: (files: string) => string): string[] => {
-    const names = some.slice(0, MOST_NAMED).map(({ path }) => path.replace(/\p{Cc}/gu, '?')).join(', ');
+    const names = some
+      .slice(0, MOST_NAMED)
+      .map(({ path }) => path.replace(/\p{Cc}/gu, '?'))
+      .join(', ');
     const count = some.length - MOST_NAMED;
     /** @translate subjects */
     const files = count > 0 ? `${names} and ${count} more` : names;

@@ -4,6 +4,7 @@ import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../../model/ap
 import { selectorOf, selectorText } from '../../../../model/api/selectors.ts';
 import { type PolicyRule, rulesOf } from '../../../../model/network/network-policies.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
+import { listed } from '../../../../words/lists.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { GOOD, INK, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
@@ -33,9 +34,9 @@ function conditionsOf(
   const who = [ipBlock?.cidr, ...pods, namespaces && TEXT.namespace(namespaces)].filter(Boolean) as string[];
   if (hasStrangers && pods.length > 0 && namespaceSelector === undefined) who.push(TEXT.here);
   const everybody = namespaceSelector ? TEXT.anyNamespace : podSelector ? TEXT.ownPods : TEXT.anybody;
-  const where = ports
-    .map(({ port, protocol, endPort }) => `${port ?? protocol}${endPort ? `-${endPort}` : ''}`)
-    .join(', ');
+  const where = listed(
+    ports.map(({ port, protocol, endPort }) => `${port ?? protocol}${endPort ? `-${endPort}` : ''}`),
+  );
   return [...(who.length === 0 || namespaces === '' ? [...who, everybody] : who), ...(where ? [TEXT.port(where)] : [])];
 }
 

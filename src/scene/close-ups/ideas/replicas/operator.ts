@@ -1,8 +1,8 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
 
-import { translatedSubject } from '../../../../words/output.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { translatedSubject } from '../../../../words/output.ts';
 import { withStop } from '../../../../words/writing.ts';
 import { BRAND, GOOD, OUTLINE } from '../../../kit/colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
@@ -123,7 +123,9 @@ function addOperators(
   if (problem !== undefined) {
     const at = sheet.by(point(480, 514), point(264, 360));
     const options = sheet.by({ width: 900 }, { width: 212, lines: 4, align: 'start' as const });
-    sheet.add('problem', pill(at, wordsOf(problem), { tone: 'bad', ...options }), { tooltip: translatedSubject(problem.text) });
+    sheet.add('problem', pill(at, wordsOf(problem), { tone: 'bad', ...options }), {
+      tooltip: translatedSubject(problem.text),
+    });
   }
   if (does !== '' && (problem === undefined || (did && !sheet.isNarrow)))
     sheet.add(

@@ -6,6 +6,7 @@ import type { PastRequest } from '../../../../model/pictures/past.ts';
 import { sh } from '../../../../model/text/shell-word.ts';
 import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { isGood } from '../../../../model/traffic/served.ts';
+import { listed } from '../../../../words/lists.ts';
 import { BAD, BRAND, GOOD, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect } from '../../../kit/geometry.ts';
 import { doing, patch, typed } from '../../../kit/sheet/acts.ts';
@@ -183,7 +184,7 @@ function addPaths(sheet: Sheet, site: Site, origin: string): boolean {
 function say(sheet: Sheet, site: Site): void {
   const { object, proxy, isFollowed, last, rules } = site;
   const winner = rules.find(({ verdict }) => verdict === 'wins');
-  const names = winner?.backends.map(({ service }) => splitKey(service).name).join(', ') ?? '';
+  const names = listed(winner?.backends.map(({ service }) => splitKey(service).name) ?? []);
   const port = missingPortOf(sheet, site);
   if (!isFollowed)
     sheet.say(TEXT.leadUnread(object.kind, object.metadata.name), proxy ? TEXT.restIgnored : TEXT.restUnread);

@@ -1,7 +1,7 @@
-import { translatedOutput, translatedSubject } from '../../../../words/output.ts';
 import english from '../../../../languages/en/app.json';
 import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
+import { translatedOutput, translatedSubject } from '../../../../words/output.ts';
 import { withoutStop } from '../../../../words/writing.ts';
 
 const MESSAGES = catalogue('app', english);
@@ -14,7 +14,8 @@ function firstOf(all: readonly string[]): string {
   return [...all.slice(0, MOST_LISTED), ...rest].join('; ');
 }
 
-const listOf = (all: readonly Missed[]): string => firstOf(all.map(({ act, why }) => `${translatedSubject(act)} (${translatedOutput(why)})`));
+const listOf = (all: readonly Missed[]): string =>
+  firstOf(all.map(({ act, why }) => `${translatedSubject(act)} (${translatedOutput(why)})`));
 
 export const TEXT = {
   ...MESSAGES,
