@@ -4,7 +4,7 @@ import { PAGE_TRANSLATION } from './catalogue.ts';
 const LOCALE = PAGE_TRANSLATION.code === 'en' ? 'en-GB' : PAGE_TRANSLATION.code;
 
 /** `a, b, c`, with the comma of the page's language. */
-export const listed = (items: readonly string[]): string => items.join(PAGE_TRANSLATION.comma ?? ', ');
+export const listed = (items: readonly unknown[]): string => items.join(PAGE_TRANSLATION.comma ?? ', ');
 
 /** `a, b and c`, in the page's language. */
 export const allOf = (items: readonly string[]): string => inList(items, 'conjunction');
