@@ -3,7 +3,15 @@ import { WORKLOAD_KINDS } from './objects/kinds.ts';
 import { type Beat, involvedIn } from './protocol/story.ts';
 
 /** What the map adds to its nodes and pods where a lesson's `show` names it. */
-export const MAP_DETAILS = ['calls', 'capacity', 'storage', 'addresses', 'versions', 'status'] as const;
+export const MAP_DETAILS = [
+  'calls',
+  'capacity',
+  'storage',
+  'addresses',
+  'versions',
+  'node-versions',
+  'status',
+] as const;
 
 /** The API server, and the parts that have a wire to it in the control plane. */
 const AROUND_HUB = [

@@ -37,6 +37,8 @@ export type Part =
   | 'addresses'
   /** Each pod's image tag, also while no rollout is under way. */
   | 'versions'
+  /** The version of each kubelet and of the API server, also while they are all the same. */
+  | 'node-versions'
   /** Without `causes`: cordons, taints, restarts, failing calls, the walls of policies, and the status of each chip. */
   | 'status'
   /** The name and the status of each row. */

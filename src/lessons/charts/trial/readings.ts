@@ -77,7 +77,9 @@ export function drawTimeline(rows: Rows, trial: Trial, { readings = [] }: Contro
   for (const [lane, { label, writes, restarts, messages }] of readings.entries()) {
     const samples = trial.readings[lane] ?? [];
     const isCounter = (writes ?? restarts ?? messages) !== undefined;
-    const spans = samples.flatMap((one, i) => (one.holds ? { from: one.at, to: samples[i + 1]?.at ?? end } : []));
+    // A bar goes on through changes that keep the reading true.
+    const turns = samples.filter((one, i) => isCounter || one.holds !== samples[i - 1]?.holds);
+    const spans = turns.flatMap((one, i) => (one.holds ? { from: one.at, to: turns[i + 1]?.at ?? end } : []));
     const seconds = Math.round(spans.reduce((sum, { from, to }) => sum + to - from, 0) / 1000);
     const part = spans.length === 0 ? TEXT.timeline.never : TEXT.timeline.part(seconds, whole);
     const share = seconds >= whole ? TEXT.timeline.always : part;

@@ -214,6 +214,7 @@ stops:
     say: An object of a custom kind is called a custom resource. By itself it is only data.
 
   - name: Checked, but not acted on
+    view: idea/replicas/Shop/default/berlin
     edit: shop.yaml
     mark: replicas
     assumes: { intro: [shop, 50] }
@@ -234,7 +235,6 @@ stops:
     say: A CRD gives you storage, validation and kubectl. It gives you no behaviour.
 
   - name: Install the operator
-    view: idea/replicas/Shop/default/berlin
     prepare:
       - write:
           shop.yaml: |

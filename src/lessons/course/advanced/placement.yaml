@@ -47,7 +47,8 @@ files:
               resources: { requests: { cpu: 500m } }
 stops:
   - name: A slow disk
-    view: idea/cluster
+    view: idea/placement/Deployment/default/shop
+    shop: true
     show: [workers, users, objects]
     objects: [used]
     edit: shop.yaml

@@ -43,7 +43,8 @@ files:
           targetPort: 8080
 stops:
   - name: Locked out
-    view: idea/cluster
+    view: idea/entrances/Service/default/shop
+    choices: { arrangement: gates }
     show: [workers, users, objects]
     objects: [used]
     edit: service.yaml

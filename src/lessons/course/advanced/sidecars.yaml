@@ -44,7 +44,8 @@ files:
                 periodSeconds: 1
 stops:
   - name: An empty shop window
-    view: idea/cluster
+    view: idea/pod/Deployment/default/shop
+    shop: true
     show: [workers, users, objects]
     objects: [used]
     edit: shop.yaml
@@ -106,8 +107,6 @@ stops:
     say: The helper has finished, and its file stays. Both containers mount the same volume, each at its own path.
 
   - name: The helper fails
-    view: idea/pod/Deployment/default/shop
-    shop: true
     edit: shop.yaml
     mark: 'cat /supplier'
     speed: 2

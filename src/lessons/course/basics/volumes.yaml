@@ -58,8 +58,10 @@ files:
           storage: 1Gi
 stops:
   - name: The lost order
-    view: idea/cluster
-    show: [workers, users, objects, status]
+    view: idea/storage/Deployment/default/shop
+    choices: { volumes: hidden }
+    shop: true
+    show: [workers, users, objects]
     objects: [used]
     speed: 5
     prepare:
@@ -137,8 +139,7 @@ stops:
     say: The shop is back, but the order is gone. `docker restart` keeps a container's files, but Kubernetes makes a new container from the image.
 
   - name: A folder in the pod
-    view: idea/storage/Deployment/default/shop
-    shop: true
+    choices: { volumes: shown }
     edit: shop.yaml
     mark: 'name: data'
     touch: [write/scratch, crash]
@@ -168,10 +169,8 @@ stops:
     say: This time the order survived. The new container found the same folder.
 
   - name: Time for an update
-    view: idea/cluster
-    show: [workers, users, objects]
-    shop: false
-    touch: ['Pod/default/shop*']
+    choices: { volumes: shown }
+    touch: [replace]
     speed: 5
     prepare:
       - sleep 10
@@ -190,9 +189,9 @@ stops:
         - text: In the new pod, if that runs on the same node
           reply: The folder is on the node's disk, but the node deletes it with the pod.
           happens: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
-      evidence: { text: The new pod has a new folder., view: idea/storage/Deployment/default/shop }
+      evidence: { text: The new pod has a new folder. }
     tasks:
-      - text: Delete the shop's pod in the picture, and wait for its replacement.
+      - text: Press "Replace the pod", and wait for the new one.
         told: [shop]
         until:
           - { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
@@ -206,8 +205,7 @@ stops:
     say: An `emptyDir` is fine for a cache. Orders need a place outside the pod.
 
   - name: Claim a disk
-    view: idea/storage/Deployment/default/shop
-    shop: true
+    choices: { volumes: shown }
     edit: [shop.yaml, claim.yaml]
     touch: [write/claim, replace]
     speed: 5

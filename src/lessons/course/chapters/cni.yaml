@@ -80,7 +80,7 @@ stops:
 
   - name: A call from another namespace
     choices: { layers: 'traffic,components' }
-    show: [workers, containerd, cni]
+    show: [workers]
     prepare:
       - heal: all
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
@@ -138,9 +138,8 @@ stops:
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
 
   - name: A node without its plugin
-    view: map
-    choices: { layers: 'components,rules' }
-    show: [workers, cni]
+    view: idea/cluster
+    show: [workers, workloads, cni, addresses, status]
     objects: [Deployment/shop, Service/shop]
     prepare:
       - users: stop
@@ -157,7 +156,6 @@ stops:
     say: A new pod gets no address there, so its container cannot start. The node reports NotReady, as in a new cluster that has no plugin yet.
 
   - name: Inside the node
-    choices: { layers: 'components,rules' }
     speed: 2
     assumes: { intro: [nodes], say: [nodes] }
     intro: Repair the node, and look at what the plugin builds for each pod.

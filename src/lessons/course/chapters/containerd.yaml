@@ -38,7 +38,7 @@ stops:
   - name: From image to process
     view: map
     choices: { layers: 'traffic,components' }
-    show: [workers, kubelet, containerd, users]
+    show: [workers, kubelet, containerd, users, status]
     prepare:
       - apply: shop.yaml
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort

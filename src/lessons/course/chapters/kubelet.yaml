@@ -189,7 +189,7 @@ stops:
       answers:
         - text: 'It is gone: that node has no kubelet'
           misconception: kubelet-only-workers
-          reply: The control-plane node has a kubelet too, although it is not drawn here.
+          reply: The control-plane node has a kubelet too.
           happens: { running: scheduler, count: 0 }
         - text: Its new pod waits for a scheduler
           misconception: all-pods-scheduled
@@ -200,6 +200,7 @@ stops:
           happens: [{ running: scheduler }, { restarts: component=kube-scheduler, namespace: kube-system, count: 0 }]
       evidence:
         text: The outlined scheduler never stopped.
+        view: idea/cluster/Node/kind-control-plane
         look: [scheduler]
     do:
       - kubectl delete pod -n kube-system kube-scheduler-kind-control-plane

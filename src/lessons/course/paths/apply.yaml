@@ -73,11 +73,14 @@ stops:
     say: Each kubelet saw a pod assigned to its own node, and started it. Most of the time went into pulling the image.
 
   - name: Endpoints and rules
-    show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, kube-proxy]
+    view: map
+    choices: { layers: 'components,rules' }
+    show: [controller-manager, workers, kube-proxy]
     until: { rules: web, count: 3 }
     say: The ready pods are the Service’s endpoints, and kube-proxy has turned them into rules on every node.
 
   - name: The first request
+    view: idea/cluster
     show: [workers, users]
     intro: Everything is in place.
     button: Let users in

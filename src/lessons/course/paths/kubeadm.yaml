@@ -11,6 +11,8 @@ cluster: { version: '1.36', bare: true, workers: 1, knownImagesOnly: true }
 stops:
   - name: The first node
     view: machines
+    show: [kubectl, etcd, controller-manager, scheduler, control-planes, workers, kubelet, containerd]
+    objects: [Node]
     intro: These machines have containerd, the kubelet and kubeadm, but no cluster. `kubeadm init` writes certificates and manifests, and the kubelet starts the control plane from them.
     question:
       ask: We run `kubeadm init` on the first machine. What does `kubectl get nodes` show afterwards?
@@ -32,6 +34,7 @@ stops:
     say: The control plane runs, but kubeadm installs no pod network. Without one, the kubelet reports that its node is not ready.
 
   - name: A pod network
+    show: [kubectl, etcd, controller-manager, scheduler, control-planes, workers, kubelet, cni]
     intro: A network plugin comes as a DaemonSet that writes a file to `/etc/cni/net.d` on each node. Ours is kindnet, and its manifest is on the node.
     do:
       - ssh kind-control-plane cat /kind/manifests/default-cni.yaml | kubectl apply -f -

@@ -12,6 +12,7 @@ cluster: { version: '1.35', workers: 2, knownImagesOnly: true }
 stops:
   - name: One version at a time
     view: machines
+    show: [kubectl, control-planes, workers, kubelet, node-versions]
     prepare:
       - kubectl create deployment web --image=nginx:1.27 --replicas=2
       - wait: { pods: app=web, are: ready, count: 2 }

@@ -93,7 +93,7 @@ const STOP = fields(
       },
     ),
     show: list(
-      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies. It also knows calls, capacity, storage, the pods’ addresses and versions, and the status of nodes and other objects, which may give a puzzle away.',
+      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies. It also knows calls, capacity, storage, the pods’ addresses and versions, and the status of nodes and other objects, which may give a puzzle away. With node-versions, the map has the versions of the kubelets and of the API server.',
       PART,
     ),
     look: list('The parts that are highlighted.', PART),
@@ -102,7 +102,7 @@ const STOP = fields(
     view: VIEW,
     choices: {
       ...map(
-        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no numbered steps for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With that or `requests: typed`, a picture stays on the request that the reader has sent. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
+        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no numbered steps for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With that or `requests: typed`, a picture stays on the request that the reader has sent. With `ports: hidden` it has no ports. With `volumes: hidden`, `idea/storage` has only the container’s own files. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
         { type: 'string' },
       ),
       properties: { layers: LAYERS },

@@ -18,7 +18,7 @@ import type { Contents } from './index.ts';
 import { shortNodeName } from './node-names.ts';
 import { isCutOff } from './node-rules.ts';
 import type { Note } from './notes.ts';
-import { spokenVersions, versionNotes } from './versions.ts';
+import { showsVersions, spokenVersions, versionNotes } from './versions.ts';
 
 const STOPPABLE = ['kubelet', 'containerd', 'kube-proxy'] as const;
 
@@ -44,7 +44,7 @@ export function nodeNotesOf(sheet: Sheet, contents: Contents, column: Column, ha
   if (keptBy !== undefined && contents.parts.has('causes'))
     notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
   const isSelected = focus.selection?.type === 'object' && focus.selection.key === `Node//${node}`;
-  if (contents.upgradeTarget || isSelected)
+  if (showsVersions(contents) || isSelected)
     notes.push(...versionNotes(contents.registered, nodes, contents.upgradeTarget));
   if (column.node === undefined && nodes.length <= 2)
     notes.push(...nodes.map((one) => ({ words: shortNodeName(state, one), colour: SOFT })));
@@ -69,12 +69,16 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
   else if (cuts.length > 0) notes.push(cutNote(state, cuts));
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   const isUp = machine.powered && !isBooting(state, node);
-  const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
+  const { word, colour, isReady } = nodeStatus(state, node);
+  const isRegistered = state.object(`Node//${node}`) !== undefined;
+  // kube-proxy is a pod, which a machine gets only after it has joined.
+  const isDue = (agent: string): boolean => agent !== 'kube-proxy' || (isRegistered && isReady);
+  const stopped = STOPPABLE.filter(isDue).find(
+    (one) => isUp && !machine.running.includes(one) && !contents.parts.has(one),
+  );
   if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   const silence = contents.waits.silenceOf(node);
   if (silence && !hasRecords) notes.push({ ...silence, shortest: TEXT.node.silent, colour: WARN });
-  const { word, colour, isReady } = nodeStatus(state, node);
-  const isRegistered = state.object(`Node//${node}`) !== undefined;
   if (isRegistered && !isReady && !isBooting(state, node)) {
     if (!hasRecords) notes.push({ words: 'NotReady', colour: BAD });
   } else if (colour !== FAINT && (machine.powered || !isRegistered)) notes.push({ words: word, colour });
@@ -116,7 +120,7 @@ function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
 
 /** Without the system's pods, a screen reader hears of as many pods as are drawn. */
 export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone, isPool }: Column): string {
-  const versions = spokenVersions(contents.registered, nodes, contents.upgradeTarget);
+  const versions = spokenVersions(contents, nodes);
   if (node === undefined) {
     // A zone of tiles says itself what is wrong with its nodes.
     const troubles = contents.tiling ? [] : foldedTroubles(state, nodes).map(({ words }) => words);

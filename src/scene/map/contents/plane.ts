@@ -63,7 +63,7 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const hasManager = parts.has('cloud') && (isAskedFor || replicasOf(state, CLOUD_CONTROLLER).length > 0);
   const [balancer] = replicasOf(state, 'load-balancer');
   const member = (component: Component): Member =>
-    parts.has('starting') ? whileStarting(memberOf(state, component)) : memberOf(state, component);
+    parts.has('starting') ? whileStarting(memberOf(state, component, parts)) : memberOf(state, component, parts);
   return {
     you: parts.has('kubectl') ? you(sheet) : undefined,
     programs: state.addresses().filter(isReadersProgram).slice(-MOST_PROGRAMS).map(program),
@@ -72,7 +72,7 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
       .machineNames()
       .filter((name) => state.machine(name)?.role === 'control-plane' || hosts.includes(name)),
     controllers: (['controller-manager', 'scheduler'] as const).filter((one) => parts.has(one)).map(member),
-    cloudController: hasManager ? memberOf(state, CLOUD_CONTROLLER) : undefined,
+    cloudController: hasManager ? memberOf(state, CLOUD_CONTROLLER, parts) : undefined,
     apiserver: member('apiserver'),
     etcd: parts.has('etcd') ? member('etcd') : undefined,
     outside: cloud ? [cloudOf(cloud), ...addressOffer(sheet)] : [],
@@ -154,7 +154,7 @@ function namesOf(component: Component): string[] {
   return component === 'controller-manager' ? [name, TEXT.controllers] : [name];
 }
 
-function memberOf(state: ClusterState, component: Component): Member {
+function memberOf(state: ClusterState, component: Component, parts: Parts): Member {
   const isOfCloud = component === CLOUD_CONTROLLER;
   const names = namesOf(component);
   const member = { ...SINGLE, id: component, names, icon: isOfCloud ? 'cloud' : component } as const;
@@ -170,7 +170,7 @@ function memberOf(state: ClusterState, component: Component): Member {
   const spoken = process.running ? [status, outage ?? TEXT.jobs[component]] : [SHARED.down];
   return {
     ...member,
-    says: sayingsOf(state, component, outage),
+    says: sayingsOf(state, component, outage, parts),
     mode: outage ? 'down' : 'idle',
     replicas: replicas.length > 1 ? replicas : [],
     options: {
@@ -187,12 +187,16 @@ function whileStarting(member: Member): Member {
   return { ...member, mode: 'absent', says: [TEXT.starting], replicas: [], options };
 }
 
-function sayingsOf(state: ClusterState, component: Component, outage: string | undefined): string[] {
+function sayingsOf(state: ClusterState, component: Component, outage: string | undefined, parts: Parts): string[] {
   if (component === 'apiserver') {
     const host = foremost(replicasOf(state, component))?.host ?? '';
-    if (outage === undefined) return [upgradedServerOf(state, host) ?? TEXT.plane.knows];
+    if (outage === undefined) return [upgradedServerOf(state, host, parts) ?? TEXT.plane.knows];
     const time = clockText(Math.floor((state.now - lastRenewal(state)) / 1000));
-    return [TEXT.plane.frozen(outage, time), outage];
+    return [
+      TEXT.plane.frozen(outage, time),
+      outage,
+      outage === TEXT.plane.cannotStore ? TEXT.plane.cannotStoreShort : outage,
+    ];
   }
   if (outage !== undefined) return component === 'etcd' ? [outage, TEXT.plane.noQuorum] : [outage];
   if (component !== 'etcd') return [];

@@ -2,6 +2,8 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { groupBy } from '../../../model/lists.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { BRAND, SOFT } from '../../kit/colours.ts';
+import type { Parts } from '../parts.ts';
+import type { Contents } from './index.ts';
 import type { Note } from './notes.ts';
 import type { RegisteredNodes } from './registered.ts';
 
@@ -16,21 +18,21 @@ export function upgradeTargetOf(registered: RegisteredNodes, machines: readonly 
   return versions.length > 1 ? versions.sort(newestFirst)[0] : undefined;
 }
 
-/** The version of a machine's API server, while some kubelet has another one. kubeadm upgrades the API server first. */
-export function upgradedServerOf(state: ClusterState, host: string): string | undefined {
+/** The version of a machine's API server, if it is asked for or some kubelet has another one. kubeadm upgrades the API server first. */
+export function upgradedServerOf(state: ClusterState, host: string, parts: Parts): string | undefined {
   const image = state.object<Pod>(`Pod/kube-system/kube-apiserver-${host}`)?.spec.containers[0]?.image;
   const version = /:(v[\d.]+)$/.exec(image ?? '')?.[1];
   const isOther = (name: string): boolean =>
     (state.object<Node>(`Node//${name}`)?.status?.nodeInfo?.kubeletVersion || version) !== version;
-  return version !== undefined && state.machineNames().some(isOther) ? version : undefined;
+  return parts.has('node-versions') || state.machineNames().some(isOther) ? version : undefined;
 }
 
-/** What a screen reader says of some nodes' versions, which is nothing while all nodes have the same. */
-export const spokenVersions = (
-  registered: RegisteredNodes,
-  nodes: readonly string[],
-  target: string | undefined,
-): string[] => (target === undefined ? [] : versionNotes(registered, nodes, target).map(({ words }) => words));
+export const showsVersions = ({ upgradeTarget, parts }: Contents): boolean =>
+  upgradeTarget !== undefined || parts.has('node-versions');
+
+/** What a screen reader says of some nodes' versions, if they are drawn. */
+export const spokenVersions = (contents: Contents, nodes: readonly string[]): string[] =>
+  showsVersions(contents) ? versionNotes(contents.registered, nodes, undefined).map(({ words }) => words) : [];
 
 /** The versions of some nodes, counted if they differ. The target of an upgrade stands out. */
 export function versionNotes(

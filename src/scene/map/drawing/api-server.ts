@@ -64,7 +64,7 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
     colour,
   });
   const room = right(line) - right(boundsOf(title)) - 2 * GAP;
-  const own: Note = { words: says[0] ?? '', short: says[1], colour: mode === 'down' ? BAD : SOFT };
+  const own: Note = { words: says[0] ?? '', short: says[1], shortest: says[2], colour: mode === 'down' ? BAD : SOFT };
   const remark = mode === 'down' || layout.side === 'plane' ? own : (newsOfNodes(nodeStatusesOf(map.contents)) ?? own);
   if (mode === 'down') drawn.red.add(id);
   const ground = [

@@ -54,7 +54,11 @@ export function addCaptions(
   // A harmless state is said only if all of them are in it.
   const shared = states.every((state) => state?.words === states[0]?.words) ? states[0] : undefined;
   const worst = [BAD, WARN].map((colour) => states.find((state) => state?.colour === colour)).find(Boolean) ?? shared;
-  const isSummed = isCramped && summary !== undefined && worst !== undefined;
+  // A lone pod has the whole cell already, so only a second line helps its state.
+  const lone = items.length === 1 ? items[0]?.caption : undefined;
+  const breaks = lone && worst && lone.width >= (summary?.width ?? 0) - GAP && linesIn(lone) > 1;
+  const isBroken = breaks && inTwoLines(worst, lone).length > 0;
+  const isSummed = isCramped && summary !== undefined && worst !== undefined && !isBroken;
   for (const [i, item] of items.entries()) {
     const lines = item.caption ? linesIn(item.caption) - Number(isSummed) : 0;
     if (item.caption && lines > 0)

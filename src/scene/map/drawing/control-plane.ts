@@ -62,7 +62,7 @@ function addMachine(map: MapDrawing, name: string, area: Rect, among: number): v
     area,
     handle: rect(0, 0, area.width - (hasPlug ? PLUG_WIDTH : 0), area.height),
     isPinned: layout.side === 'plane',
-    label: [nodeLabel(state, name), ...spokenVersions(contents.registered, [name], contents.upgradeTarget)].join(', '),
+    label: [nodeLabel(state, name), ...spokenVersions(contents, [name])].join(', '),
     selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
     opens: role === 'control-plane' ? `node/${name}` : undefined,
   });

@@ -18,7 +18,7 @@ import type { Heading, PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addConnector, caller, connectable } from './connectors.ts';
-import { addOwnersAtEnd, addPodRecords, addWaiting, ownersWidth } from './pod-records.ts';
+import { addOwnersAtEnd, addPodRecords, addWaiting, ownersWidth, waitingWidth } from './pod-records.ts';
 import { addBand, addStepper, addTab, hasTabs } from './row-controls.ts';
 import { hueIn } from './shapes.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
@@ -129,7 +129,8 @@ function linesBesideRecords(
   else if (listed.length > 0) {
     // One that says why its pod waits needs its room more than the owners do.
     const kept = listed.length > 1 ? Math.min(ownersWidth(owners, 1) + 2 * GAP, width / 2) : 0;
-    const room = rect(start + kept, centre(line).y - RECORD / 2, width - kept, RECORD);
+    const most = hasAll ? width - kept : waitingWidth(map, width - kept);
+    const room = rect(end - most, centre(line).y - RECORD / 2, most, RECORD);
     width -= addPodRecords(map, row, listed, room, 'end') + GAP;
   }
   return { name, status: { ...line, x: start, width }, isShared: own === undefined };

@@ -57,7 +57,7 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const hasPlug = node !== undefined && addPlug(map, node, plate);
   const names = layout.columns.flatMap((one) => one.node ?? []);
   // All plates say the same, whichever of them has lost its power.
-  const keepsRoom = hasPlug || sheet.canAct || names.some((name) => isOff(state, name));
+  const keepsRoom = hasPlug || names.some((name) => sheet.offers(`plug/${name}`) || isOff(state, name));
   const width = plate.width - INDENT - (keepsRoom ? PLUG_WIDTH + 4 : GAP);
   const fits = (form: (name: string) => string, kind: string): boolean =>
     names.every((name) => widthOf(`${kind} `) + widthOf(form(name), true) + 12 <= width);

@@ -1,7 +1,7 @@
 /** The records of a row's pods, and of their ReplicaSets or Jobs. A pod that has no node is nothing but its record. */
 
 import { keyIn } from '../../../model/objects/keys.ts';
-import { type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { podLabel } from '../../kit/status.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -101,8 +101,20 @@ export function addWaiting(map: MapDrawing, row: PlacedRow): void {
   const pods = row.shown.filter(({ node }) => node === undefined);
   if (pods.length === 0) return;
   const header = layout.side === 'plane' ? layout.plane?.header : undefined;
-  const room = header
-    ? rect(header.x, row.cells.y + 2, header.width, RECORD)
-    : rect(row.cells.x + GAP, row.area.y + 2, row.cells.width - 2 * GAP, RECORD);
-  addPodRecords(map, row, pods, room, header ? 'start' : 'end');
+  if (header) {
+    addPodRecords(map, row, pods, rect(header.x, row.cells.y + 2, header.width, RECORD), 'start');
+    return;
+  }
+  // The top of a row is where its pipes run.
+  const fitsBelow = row === layout.rows.at(-1) && bottom(row.area) + RECORD <= bottom(layout.grid);
+  const width = waitingWidth(map, row.cells.width - 2 * GAP);
+  const room = rect(right(row.cells) - GAP - width, fitsBelow ? bottom(row.area) : row.area.y + 2, width, RECORD);
+  addPodRecords(map, row, pods, room, 'end');
+}
+
+/** On a phone, pods that would all say only that they have no node share one record. */
+export function waitingWidth({ sheet, contents }: MapSheet, room: number): number {
+  if (!sheet.isNarrow || contents.parts.has('causes')) return room;
+  const widths = [SHARED.pod.noNode, '00 Pending'].map((words) => recordWidth({ words }));
+  return Math.min(room, Math.ceil(Math.max(...widths)) + 2);
 }

@@ -99,7 +99,8 @@ function inLines(records: readonly ApiRecord[], room: Rect, breaks: boolean): Pl
   });
 }
 
-export const recordWidth = ({ words, isOwner }: ApiRecord): number => widthOf(words) + (isOwner ? 20 : INDENT + 11);
+export const recordWidth = ({ words, isOwner }: Pick<ApiRecord, 'words' | 'isOwner'>): number =>
+  widthOf(words) + (isOwner ? 20 : INDENT + 11);
 
 /** An owner's pods stand below it, beside it, or both, or else all owners share their lines. */
 const TREES = ['below', 'beside', 'both', 'shared'] as const;

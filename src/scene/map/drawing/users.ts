@@ -4,7 +4,7 @@ import { isGood } from '../../../model/traffic/served.ts';
 import { lossesOf } from '../../../model/traffic/tallies.ts';
 import { type Assumption, assumptionOf, saysOf } from '../../kit/cards/users.ts';
 import { BAD, BRAND, GOOD, SOFT } from '../../kit/colours.ts';
-import { point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Action } from '../../kit/scene.ts';
 import { customers } from '../../kit/sheet/customers.ts';
 import { faded, shifted } from '../../kit/sheet/marks.ts';
@@ -54,13 +54,14 @@ export function addUsers(map: MapDrawing): void {
     return;
   }
   if (place === undefined) return;
-  const { area, scale } = place;
-  const x = area.x + PEOPLE_WIDTH * scale + 12;
+  const { area, scale, isStacked } = place;
+  const x = isStacked ? area.x : area.x + PEOPLE_WIDTH * scale + 12;
+  const y = isStacked ? centre(area).y : area.y;
   const width = right(area) - x;
   const { selection } = sheet.focus;
   const isChosen = selection?.type === 'ghost' && selection.component === 'users';
   const assumption = hasFigures && !front?.isOutdated ? assumptionOf(contents.users) : undefined;
-  const room = Math.floor(area.height / LINE);
+  const room = Math.floor((bottom(area) - y) / LINE);
   const isNeeded = control !== undefined && (isChosen || control.options.action.do !== 'follow');
   // The assumption continues the share. A second line for a long name is worth more than the offer to follow a request.
   const wraps = assumption && widthOf(assumption.words) > width && notes.length + Number(isNeeded) + 2 <= room;
@@ -68,22 +69,23 @@ export function addUsers(map: MapDrawing): void {
   const lines = room - extra;
   const hasControl = control !== undefined && lines > 1 && (isNeeded || (notes.length < lines && !assumption));
   const shown = notes.slice(0, lines - Number(hasControl));
-  const top = area.y + 13 + (lines + extra > 2 && shown.length + extra + Number(hasControl) < 3 ? 8 : 0);
+  const top = y + 13 + (lines + extra > 2 && shown.length + extra + Number(hasControl) < 3 ? 8 : 0);
   const words =
     hasFigures || front === undefined
       ? shown.map((note, i) => noteText(point(x, top + (i > 0 ? i + extra : 0) * LINE), note, width))
-      : verdict(point(x, area.y + 26), front, { width, size: SMALL + 2, align: 'start' });
+      : verdict(point(x, y + 26), front, { width, size: SMALL + 2, align: 'start' });
   const people = customers(
     point(area.x + (PEOPLE_WIDTH * scale) / 2, area.y + 31 * scale + 1),
     front?.pleased ?? 100,
     0.94 * scale,
   );
+  const ofPeople = rect(0, 0, PEOPLE_WIDTH * scale + 6, isStacked ? y - area.y : area.height);
   const controlY = top + (shown.length + extra) * LINE;
   sheet.add('users', [faded(people, front === undefined || front.isOutdated === true), words], {
     ...options,
     tooltip: options.label,
     area,
-    handle: rect(0, 0, hasControl || assumption ? x - area.x - 6 : area.width, area.height),
+    handle: hasControl || assumption ? ofPeople : { ...area, x: 0, y: 0 },
     glides: true,
   });
   if (assumption) addAssumption(map, assumption, rect(x, top + LINE / 2, width, extra * LINE));

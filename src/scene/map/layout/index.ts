@@ -20,7 +20,7 @@ import { heightAbove, type PlaneLayout, planeBeside, roomBelowRows } from './pla
 import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
-import { placeShelf, type ShelfLayout } from './shelf.ts';
+import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
 
 export interface Layout {
@@ -117,7 +117,11 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const agents = agentsLayoutOf(agentCount, { isTight, hasBus: plane !== undefined });
   // A lesson has little room, so it keeps none for the notes of nodes that are well.
   const isUnwell = (node: string): boolean => nodeStatus(sheet.state, node).colour !== FAINT;
-  const hasNotes = parts.has('causes') || contents.annotations || (parts.has('status') && nodes.some(isUnwell));
+  const hasNotes =
+    parts.has('causes') ||
+    parts.has('node-versions') ||
+    contents.annotations ||
+    (parts.has('status') && nodes.some(isUnwell));
   const notesHeight = plateHeight > 0 && hasNotes ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
@@ -238,7 +242,8 @@ function sideOf(sheet: Sheet, contents: Contents, fit: Fit, x: number, gap: numb
   const [share, most] = contents.plannedRows > MOST_ROOMY ? [0.26, GUTTER.ofList] : [0.2, GUTTER.most];
   const isWide = pooling === 'all' && !isNarrow;
   const besidePool = parts.has('all-objects') ? GUTTER.ofRecords : GUTTER.ofPool;
-  const own = isWide ? besidePool : Math.round(clamp(share * width, GUTTER.least, most));
+  const usual = Math.round(clamp(share * width, GUTTER.least, most));
+  const own = isWide ? besidePool : Math.max(usual, gutterForChips(contents, width - 2 * x - gap));
   // Nobody can unfold the nodes of a figure, so its headings rather stand above their rows.
   const count = nodes.length + (entryBesideNodes(sheet, contents, needsRuleDots(contents)) === undefined ? 0 : 1);
   const foldsNodes = count > columnsIn(width - 2 * x - own - gap, gap) && count <= columnsIn(width - 2 * x - 4, gap);
@@ -249,6 +254,14 @@ function sideOf(sheet: Sheet, contents: Contents, fit: Fit, x: number, gap: numb
   return hasGutter
     ? { kind: 'gutter', x, width: own, inner: rect(x, 0, own - GAP, 0) }
     : { kind: 'none', x, width: 0, inner: rect(x, 0, 0, 0) };
+}
+
+/** A lesson's objects are its subject, so their whole names get the width that the nodes can spare. */
+function gutterForChips({ parts, rows, shelf, nodes }: Contents, width: number): number {
+  if (!parts.has('all-objects')) return 0;
+  const widths = [...shelf, ...rows.flatMap(({ chips }) => chips)].map((chip) => chipSize(chip).width + GAP + 4);
+  const spare = width - Math.max(2, nodes.length) * COLUMN.wide;
+  return Math.ceil(Math.min(Math.max(0, ...widths), GUTTER.ofRecords, spare));
 }
 
 function spread(span: Rect, shown: readonly Column[], gap: number): Rect[] {

@@ -13,9 +13,26 @@ const LANE = 2 * PAD;
 /** An etcd with several members has a line of its own. */
 const onOwnLines = ({ etcd }: Plane): Member[] => (etcd?.replicas.length ? [etcd] : []);
 
+const buttonsOf = ({ outside }: Plane): Member[] => outside.filter(({ id, mode }) => id === 'add' || mode === 'down');
+
+const clientOf = ({ you, programs }: Plane): Member | undefined =>
+  programs.at(-1) ?? (you && { ...you, names: you.names.slice(-1) });
+
+/** What is outside the cluster comes first. */
+const inFirstLine = (plane: Plane): Member[] =>
+  [...buttonsOf(plane), clientOf(plane), ...plane.controllers, plane.cloudController, plane.etcd].flatMap((member) =>
+    member === undefined || onOwnLines(plane).includes(member) ? [] : { ...member, replicas: [] },
+  );
+
+/** From the API server to the end of the last line. */
+function linesHeight(plane: Plane): number {
+  const further = onOwnLines(plane).length;
+  return further === 0 && inFirstLine(plane).length === 0 ? 0 : STRIP.wire + STRIP.members + further * STRIP.pitch;
+}
+
 /** A tight strip has no plates. */
 export const heightBelow = (plane: Plane, isTight: boolean): number =>
-  2 * STRIP.wire + STRIP.header + STRIP.members + onOwnLines(plane).length * STRIP.pitch + (isTight ? 0 : PLATE);
+  STRIP.wire + STRIP.header + linesHeight(plane) + (isTight ? 0 : PLATE);
 
 export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: boolean): PlaneLayout {
   const area = rect(room.x, room.y + STRIP.wire, room.width, STRIP.header);
@@ -34,34 +51,26 @@ export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: bool
     const name = member.names[0] ?? '';
     return { ...member, area: own, name, hasIcon: true, wire, strip: stripOf(sheet, plane, member, own) };
   });
-  const platesArea = rect(room.x, bottom(lineAt(apart.length)) + GAP, room.width, PLATE - GAP);
+  const first = firstLine(sheet, plane, lineAt(0), bottom(area));
+  // The plates name the machines of what stands above them, so they leave out a client.
+  const own = first.slice(buttonsOf(plane).length + Number(clientOf(plane) !== undefined));
+  const x = (apart.length === 0 && plane.machines.length === 1 && own[0]?.area.x) || room.x;
+  const platesArea = rect(x, bottom(area) + linesHeight(plane) + GAP - 2, right(room) - x, PLATE - GAP);
   const plates = columns(platesArea, plane.machines.length, 4);
   return {
     grounds: [],
     apiserver: { ...plane.apiserver, replicas: [], area },
     header,
-    members: [...firstLine(sheet, plane, apart, lineAt(0), bottom(area)), ...further],
+    members: [...first, ...further],
     plates: isTight ? [] : plane.machines.map((name, i) => ({ name, area: plates[i] as Rect })),
   };
 }
 
 /** The wires end at `serverEnd`. */
-function firstLine(
-  sheet: Sheet,
-  plane: Plane,
-  apart: readonly Member[],
-  line: Rect,
-  serverEnd: number,
-): PlacedMember[] {
-  const { you, programs, controllers, cloudController, etcd, outside } = plane;
-  const buttons = outside.filter(({ id, mode }) => id === 'add' || mode === 'down');
-  const client = programs.at(-1) ?? (you && { ...you, names: you.names.slice(-1) });
-  const members = [...buttons, client, ...controllers, cloudController, etcd].flatMap((member) =>
-    member === undefined || apart.includes(member) ? [] : { ...member, replicas: [] },
-  );
-  return inLine(sheet, members, line, 6).map((member) => {
+function firstLine(sheet: Sheet, plane: Plane, line: Rect, serverEnd: number): PlacedMember[] {
+  return inLine(sheet, inFirstLine(plane), line, 6).map((member) => {
     const { x } = centre(member.area);
-    const isButton = buttons.some(({ id }) => id === member.id);
+    const isButton = buttonsOf(plane).some(({ id }) => id === member.id);
     return isButton ? member : { ...member, wire: [point(x, line.y), point(x, serverEnd)] };
   });
 }

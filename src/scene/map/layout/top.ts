@@ -14,8 +14,8 @@ import { chipSize } from './shelf.ts';
 export interface Top {
   /** Where there is room, the users are customers in front of a shop. */
   readonly street?: Rect;
-  /** Otherwise they are three people, with words beside them. */
-  readonly users?: { readonly area: Rect; readonly scale: number };
+  /** Otherwise they are three people, with words beside or below them. */
+  readonly users?: { readonly area: Rect; readonly scale: number; readonly isStacked?: boolean };
   /** Where their pipe begins. */
   readonly exit: Point;
   /** The height at which it turns towards the nodes that it enters, and where it enters them. */
@@ -52,7 +52,11 @@ const RULE = { width: 246, least: 200, height: 4 * LINE + 22 };
 const LEAST_CORNER = 300;
 const MOST_STREET_ROWS = 3;
 
-const hasEntrances = ({ parts, way }: Contents): boolean => parts.has('entrances') || Boolean(way?.entrances.length);
+/** Users who call from a pod have no pipe. A steady map keeps the room for one, because users come and go there. */
+const lacksPipe = ({ focus }: Sheet, { way, users }: Contents): boolean =>
+  !roomAround(focus).isSteady && way?.services.length === 0 && users?.spec.from?.startsWith('Pod/') === true;
+const hasEntrances = (sheet: Sheet, contents: Contents): boolean =>
+  (contents.parts.has('entrances') && !lacksPipe(sheet, contents)) || Boolean(contents.way?.entrances.length);
 const isSmall = ({ isNarrow }: Sheet, isLow: boolean): boolean => isNarrow || isLow;
 const topMargin = (isLow: boolean): number => (isLow ? 6 : 14);
 const headHeight = (small: boolean): number => (small ? 2 * LINE + 2 : 3 * LINE + 2);
@@ -64,11 +68,11 @@ export function topHeightOf(
   { isLow, spare, isSnug }: { readonly isLow: boolean; readonly spare: number; readonly isSnug: boolean },
 ): TopHeight {
   const { parts, way, annotations } = contents;
-  const lane = sheet.isNarrow && !hasEntrances(contents) ? LANE : STREET_LANE;
+  const lane = sheet.isNarrow && !hasEntrances(sheet, contents) ? LANE : STREET_LANE;
   const street = isSnug ? 0 : streetHeightOf(sheet, contents, spare - lane);
   if (street > 0) return { height: street + lane + 2, street };
   const readings = annotations?.readings.length ? LINE + 6 : 0;
-  const entrance = hasEntrances(contents) ? RECORD + GAP : 0;
+  const entrance = hasEntrances(sheet, contents) ? RECORD + GAP : 0;
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
   const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
   const rule = parts.has('rules')
@@ -120,6 +124,7 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const crowdsRule = parts.has('rules') && room.width < PEOPLE_WIDTH + WORDS + RULE.width;
   const small = isSmall(sheet, isLow) || crowdsRule;
   const scale = small ? 0.72 : 1;
+  if (crowdsRule && lacksPipe(sheet, contents)) return { ...stackedTop(contents, room, scale), readings };
   const half = (PEOPLE_WIDTH * scale) / 2;
   const width = Math.min(2 * half + 12 + WORDS, room.width);
   const [last, beforeLast] = [columns.at(-1), columns.at(-2)];
@@ -138,7 +143,7 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const x = leaves(placeAt(wanted)) >= needs ? placeAt(wanted) : placeAt(end);
   const laneY = bottom(room) - LANE / 2;
   const chipY = laneY - LANE / 2 - RECORD - 2;
-  const y = Math.max(room.y, (hasEntrances(contents) ? chipY - GAP : laneY - LANE / 2) - headHeight(small) - 14);
+  const y = Math.max(room.y, (hasEntrances(sheet, contents) ? chipY - GAP : laneY - LANE / 2) - headHeight(small) - 14);
   const users = way && { area: rect(x, y, width, headHeight(small)), scale };
   // A slight bend would look like a mistake.
   const exit = point(Math.abs(wanted - x - half) < half / 2 ? wanted : x + half, y + 62 * scale);
@@ -152,6 +157,16 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
     bottom(room) - room.y - (isRoaming || (way && landings.some((one) => Math.abs(one.x - exit.x) > 1)) ? LANE : 12);
   const spans = spansBeside(taken, { ...room, height });
   return { users, exit, laneY, landings, entrances, ...withRule(contents, spans, exit.x), readings };
+}
+
+/** With their words below them, the users leave a narrow room enough width for the rule. */
+function stackedTop(contents: Contents, room: Rect, scale: number): Omit<Top, 'readings'> {
+  const above = { ...room, height: room.height - 12 };
+  const height = 2 * headHeight(true);
+  const area = rect(room.x, Math.max(room.y, bottom(above) - height), WORDS, height);
+  const exit = point(centre(area).x, bottom(area));
+  const rest = withRule(contents, spansBeside([area], above), exit.x);
+  return { users: { area, scale, isStacked: true }, exit, laneY: exit.y, landings: [], entrances: [], ...rest };
 }
 
 /** The free parts of a room to the left and to the right of some things. */

@@ -14,7 +14,7 @@ import { button, choosing, knob, note, segments } from '../../../kit/sheet/contr
 import { box, glyph, marksOf, ornament, shifted } from '../../../kit/sheet/marks.ts';
 import { reworded } from '../../../kit/sheet/own-words.ts';
 import { appTile } from '../../../kit/sheet/pods.ts';
-import { isAdjustable } from '../../../kit/sheet/scheduling.ts';
+import { isAdjustable, isWaiting } from '../../../kit/sheet/scheduling.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { ownObjects } from '../../../kit/sheet/subjects.ts';
 import { BODY, text } from '../../../kit/sheet/type.ts';
@@ -49,8 +49,10 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const beside = { width: sheet.by(730, 470) - right(area) - 12, align: 'start', isBold: true, isName: true } as const;
   const isNameless =
     !isPlaced && sheet.focus.hasControls === false && words.every((one) => !one.text.includes(reworded(name)));
-  if (isNameless && !hasHandle && beside.width > 100)
-    sheet.add('new-pod-name', text(point(right(area) + 12, centre(area).y), name, beside));
+  const waiting = isStuck ? app.pods.filter(isWaiting).length : 0;
+  const aside = [isNameless && name, waiting > 1 && `× ${waiting}`].filter(Boolean).join(' ');
+  if (aside !== '' && !hasHandle && beside.width > 100)
+    sheet.add('new-pod-name', text(point(right(area) + 12, centre(area).y), aside, beside));
   // Without words or a handle, the outline of a pod that has its node would say nothing.
   if (!isPlaced || hasHandle || marksOf(words).length > 0)
     sheet.add(

@@ -3,6 +3,7 @@ import type { ConfigMap, Node, Pod } from '../../../../model/api/generated/types
 import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
 import { requestsOf } from '../../../../model/pods/resource-requests.ts';
 import { objectsOf } from '../../../../model/state/cluster-state.ts';
+import { virtualTime } from '../../../kit/api-time.ts';
 import { type App, byAge, templateOf } from '../../../kit/apps.ts';
 import { amountIn, parseAmount, type Resource } from '../../../kit/sheet/amounts.ts';
 import {
@@ -15,7 +16,7 @@ import {
 } from '../../../kit/sheet/scheduling.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appSubject, ownObjects } from '../../../kit/sheet/subjects.ts';
-import { roomAround } from '../../../kit/staging.ts';
+import { roomAround, secretsIn } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 export interface Tenant {
@@ -74,7 +75,7 @@ export function roomOf(sheet: Sheet): Room | undefined {
   const dragged = sheet.choice('request');
   const { pod } = scheduling;
   // What has been there since the first scene is not new, and nothing is being decided about it.
-  const isSettled = pod?.spec.nodeName && sheet.focus.memory?.settled?.has(keyIn(pod));
+  const isSettled = pod?.spec.nodeName && (sheet.focus.memory?.settled?.has(keyIn(pod)) || isOfPreparation(sheet, pod));
   const nodes = shown.map((name) => nodeRoom(sheet, name, resource, isSettled ? undefined : pod));
   const isRanked =
     (roomAround(sheet.focus).isCompact === true &&
@@ -99,6 +100,14 @@ export function roomOf(sheet: Sheet): Room | undefined {
     allNodes: all,
     hasOther: requestOf(app, scheduling.pod, resource === 'cpu' ? 'memory' : 'cpu') > 0 || requested === 0,
   };
+}
+
+/** It got its node before the reader arrived at a stop, and the reader cannot change its request there. */
+function isOfPreparation(sheet: Sheet, { status }: Pod): boolean {
+  const { before } = secretsIn(sheet.focus);
+  const placed = virtualTime(status?.conditions?.find(({ type }) => type === 'PodScheduled')?.lastTransitionTime);
+  // The API has whole seconds.
+  return before !== undefined && placed !== undefined && placed + 1000 <= before && !sheet.offers('request');
 }
 
 /** An app that waits for room, or else the newest that reserves something. */

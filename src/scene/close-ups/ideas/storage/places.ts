@@ -93,7 +93,7 @@ export function placesOf(sheet: Sheet): Places | undefined {
       uid !== pod.metadata.uid && deletedAt !== undefined && born !== undefined && deletedAt <= born,
   );
   const isNewPod = former !== undefined;
-  const mounts = mountsOf(container);
+  const mounts = sheet.choice('volumes') === 'hidden' ? [] : mountsOf(container);
   const scratch = mounts.find(({ claim }) => claim === undefined);
   const claimed =
     mounts.find(({ claim }) => claim && sheet.subject?.endsWith(`/${claim}`)) ?? mounts.find(({ claim }) => claim);
