@@ -12,7 +12,6 @@ stops:
   - name: The first node
     view: machines
     show: [kubectl, etcd, controller-manager, scheduler, control-planes, workers, kubelet, containerd]
-    objects: [Node]
     intro: These machines have containerd, the kubelet and kubeadm, but no cluster. `kubeadm init` writes certificates and manifests, and the kubelet starts the control plane from them.
     question:
       ask: We run `kubeadm init` on the first machine. What does `kubectl get nodes` show afterwards?

@@ -47,8 +47,8 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
     replicas,
     options,
   } = apiserver;
-  const isStarting = mode === 'absent' && map.contents.parts.has('starting');
-  const colour = mode === 'down' ? BAD : isStarting ? SOFT : BRAND;
+  const isAbsent = mode === 'absent';
+  const colour = mode === 'down' ? BAD : isAbsent ? SOFT : BRAND;
   const acts = contents.roles.acts(id);
   const [process] = replicasOf(sheet.state, id);
   const strip = rect(right(header) - 44 * replicas.length, header.y + 3, 44 * replicas.length, header.height - 6);
@@ -74,7 +74,7 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
       stroke: colour,
       strokeWidth: acts ? 3.5 : 2.2,
       isSmooth: true,
-      ...(isStarting && { isDashed: true }),
+      ...(isAbsent && { isDashed: true }),
     }),
     icon(point(header.x + 12, centre(header).y), 'apiserver', 24, colour),
     title,

@@ -54,11 +54,13 @@ export function addCaptions(
   // A harmless state is said only if all of them are in it.
   const shared = states.every((state) => state?.words === states[0]?.words) ? states[0] : undefined;
   const worst = [BAD, WARN].map((colour) => states.find((state) => state?.colour === colour)).find(Boolean) ?? shared;
-  // A lone pod has the whole cell already, so only a second line helps its state.
-  const lone = items.length === 1 ? items[0]?.caption : undefined;
-  const breaks = lone && worst && lone.width >= (summary?.width ?? 0) - GAP && linesIn(lone) > 1;
-  const isBroken = breaks && inTwoLines(worst, lone).length > 0;
-  const isSummed = isCramped && summary !== undefined && worst !== undefined && !isBroken;
+  const [lone, other] = items;
+  const forTwo = isCramped && worst && lone && !other && roomForTwoLines(map, column, lone, worst);
+  if (forTwo) {
+    addCaption(map, row, lone, forTwo, { state: worst, withKind });
+    return;
+  }
+  const isSummed = isCramped && summary !== undefined && worst !== undefined;
   for (const [i, item] of items.entries()) {
     const lines = item.caption ? linesIn(item.caption) - Number(isSummed) : 0;
     if (item.caption && lines > 0)
@@ -92,6 +94,20 @@ export function addCaptions(
       ? lines.map((one, i) => noteText(shifted(at, 0, (i - 0.5) * SMALL), one, summary.width))
       : noteText(at, note, room.width, isBelow ? 'middle' : 'start'),
   );
+}
+
+/** The room below a lone pod, if its state needs two lines there and fits into them. */
+function roomForTwoLines(
+  { contents, layout }: MapDrawing,
+  column: Cell['column'],
+  { area, caption }: Item,
+  state: Note,
+): Rect | undefined {
+  if (caption === undefined || caption.y < bottom(area) || linesIn(caption) < 2) return undefined;
+  // Rules, and calls that run down to them, take the node's left side.
+  const isFree = contents.calls.length === 0 && !layout.hasRuleDots;
+  const rooms = isFree ? [caption, inset({ ...caption, x: column.area.x, width: column.area.width }, 1, 0)] : [caption];
+  return rooms.find((room) => inTwoLines(state, room).length > 0);
 }
 
 /** A state that would be cut, broken between its words. Those of a reason such as ImagePullBackOff begin with capitals. */

@@ -166,7 +166,7 @@ function tiled(
   const start = row.isThin
     ? room.x + (isIndented ? 40 : 24)
     : room.x + Math.min(0.16 * room.width, isIndented ? 60 : 40);
-  const height = row.isThin ? size : Math.max(size, TWO_LINES);
+  const height = row.isThin || room.height < TWO_LINES ? size : Math.max(size, TWO_LINES);
   // Two lines rise towards the pipe before they touch what stands below the row.
   const highest = Math.max(room.y, room.y + room.height - height - GAP);
   const besideY = row.isThin ? top : Math.min(top + (size - height) / 2, highest);
