@@ -243,19 +243,7 @@ export class ClusterClock extends ClusterQueries {
     followGroupChange(this.kernel, message);
     if (isForBenchmark(message)) this.requestRunner().takeResponse(message.body);
     if (type === 'connect' && !this.calls.leaves(message)) this.requestRunner().take(message as MessageOf<'connect'>);
-    if (type === 'machineRequest') {
-      // A script can change a node or etcd long after the act that started it.
-      this.kernel.heartbeats?.interrupt();
-      this.kernel.visited.add(body.host ?? hostOf(message.to));
-      const send = (request: TypedRequest): void => this.requestRunner().sendFromTerminal(request, message);
-      part('terminal').answerMachineRequest(
-        this.site,
-        message,
-        send,
-        this.faultControls(message),
-        this.kubectl().laptop,
-      );
-    }
+    if (type === 'machineRequest') this.answerMachineRequest(message, body.host ?? hostOf(message.to));
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else if (type === 'machineNews' && body.instance) this.followCloud(body.instance);
     else if (concernsAdministration(this.kernel, message)) part('administration').delivered(this.site, message);
@@ -269,6 +257,14 @@ export class ClusterClock extends ClusterQueries {
     this.calls.delivered(message);
     if (type === 'apiRequest' || type === 'apiResponse') this.journal.delivered(message);
     if (this.commands.size > 0 && hostOf(message.to) === LAPTOP) this.endCommands(message);
+  }
+
+  private answerMachineRequest(message: KernelMessage, host: string): void {
+    // A script can change a node or etcd long after the act that started it.
+    this.kernel.heartbeats?.interrupt();
+    this.kernel.visited.add(host);
+    const send = (request: TypedRequest): void => this.requestRunner().sendFromTerminal(request, message);
+    part('terminal').answerMachineRequest(this.site, message, send, this.faultControls(message), this.kubectl().laptop);
   }
 
   /** A fault that a command starts or ends is a consequence of that command. */

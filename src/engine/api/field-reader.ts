@@ -4,7 +4,7 @@ import { goPath, goType } from './go-types.ts';
 import { perVersion } from './per-version.ts';
 import { DecodeError, describe, isIntOrString, readBase64, readQuantity, readTime } from './scalars.ts';
 import { type FieldSchema, schemaOf, type TypeSchema } from './schema.ts';
-import { extended, without } from './share.ts';
+import { copyOf, without } from './share.ts';
 
 const NOTHING: Record<string, unknown> = {};
 
@@ -74,7 +74,7 @@ export class FieldReader {
       const kept = sent === field.lastSent ? field.lastKept : this.readField(layout, field, sent, prior?.[name]);
       if (kept === undefined) out = without(out ?? value, name);
       else if (kept !== sent) {
-        out ??= extended(value, NOTHING);
+        out ??= copyOf(value);
         out[name] = kept;
       }
     }
@@ -83,7 +83,7 @@ export class FieldReader {
         if (value[name] !== undefined && value[name] !== null) continue;
         const empty = emptyOf(schema, this.version);
         if (value[name] === empty) continue;
-        out ??= extended(value, NOTHING);
+        out ??= copyOf(value);
         out[name] = empty;
       }
     }

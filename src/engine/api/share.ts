@@ -11,6 +11,9 @@ export function extended<Value extends object, More extends object>(value: Value
   return Object.assign({}, value, more);
 }
 
+/** A copy that may get more fields. */
+export const copyOf = <Value extends object>(value: Value): Value => Object.assign({}, value);
+
 /** A copy without a field; `delete` would turn it into a dictionary. */
 export function without<Value extends object>(value: Value, field: string): Value {
   const out: Record<string, unknown> = {};
@@ -18,14 +21,12 @@ export function without<Value extends object>(value: Value, field: string): Valu
   return out as Value;
 }
 
-const NOTHING = {};
-
 /** The object with the defaults of the fields it lacks. */
 export function fill<Value extends object>(value: Value, defaults: Partial<Value>): Value {
   let out: Value | undefined;
   for (const key in defaults) {
     if (value[key] !== undefined || defaults[key] === undefined) continue;
-    out ??= extended(value, NOTHING) as Value;
+    out ??= copyOf(value);
     out[key] = defaults[key] as Value[typeof key];
   }
   return out ?? value;
@@ -34,7 +35,10 @@ export function fill<Value extends object>(value: Value, defaults: Partial<Value
 /** The object with one field set; `undefined` removes the field. */
 export function put<Value extends object, Key extends keyof Value>(value: Value, key: Key, field: Value[Key]): Value {
   if (value[key] === field) return value;
-  return field === undefined ? without(value, key as string) : (extended(value, { [key]: field }) as Value);
+  if (field === undefined) return without(value, key as string);
+  const out = copyOf(value);
+  out[key] = field;
+  return out;
 }
 
 /**

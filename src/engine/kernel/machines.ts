@@ -63,7 +63,9 @@ export class Machines extends Traffic {
     if (machine.powered) return;
     machine.powered = true;
     machine.boots++;
-    this.spawn('machine', name, Object.assign({}, machine.config, { boots: machine.boots }), undefined, '');
+    // Its processes read this all the time. A spread or `Object.assign` would give each machine's a hidden class of its own.
+    const config = Object.fromEntries([...Object.entries(machine.config), ['boots', machine.boots]]);
+    this.spawn('machine', name, config, undefined, '');
     machine.booting = true;
   }
 

@@ -87,8 +87,8 @@ export class MessageLog {
       this.heartbeats[message.id % MAX_HEARTBEATS] = message;
       return;
     }
-    if (this.atHand?.id === cause && this.atHand.periodic) this.keepRoots(this.atHand);
-    else this.keepRoots(this.heartbeats[cause % MAX_HEARTBEATS], cause);
+    if (this.atHand?.id !== cause) this.keepRoots(this.heartbeats[cause % MAX_HEARTBEATS], cause);
+    else if (this.atHand.periodic) this.keepRoots(this.atHand);
     const news = this.chunks[this.chunks.length - 1]?.news;
     if (Array.isArray(news) && news.length < CHUNK) news.push(message);
     else this.begin(message);

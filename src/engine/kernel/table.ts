@@ -113,21 +113,11 @@ export class Table<V> {
   }
 
   set(key: string, row: V): void {
-    const value = withoutDrafts(row);
-    this.changes++;
-    this.kept = undefined;
-    if (this.rows === NO_ROWS || this.indexed !== NO_INDEXES) this.prepare(key, value);
-    this.rows.set(key, value);
+    this.write(key, row);
   }
 
   delete(key: string): V | undefined {
-    const old = this.rows.get(key);
-    if (old === undefined) return undefined;
-    this.changes++;
-    this.kept = undefined;
-    if (this.indexed !== NO_INDEXES) this.prepare(key, undefined);
-    this.rows.delete(key);
-    return old;
+    return this.write(key, undefined);
   }
 
   clear(): void {
@@ -221,13 +211,17 @@ export class Table<V> {
   }
 
   /**
-   * Brings the indexes up to date for a row that is about to be set or deleted. This is one long function, because V8
-   * compiles a copy of each short one into every caller, and a table has hundreds of those.
+   * Sets a row, or without one deletes and returns the old one. This is one long function, because V8 compiles a copy of
+   * each short one into every caller, and a table has hundreds of those.
    */
-  private prepare(key: string, value: V | undefined): void {
-    if (this.rows === NO_ROWS) this.allocate();
+  private write(key: string, row: V | undefined): V | undefined {
     const { indexOf } = this.kind;
-    const old = this.rows.get(key);
+    const value = withoutDrafts(row);
+    const old = value === undefined || indexOf.length > 0 ? this.rows.get(key) : undefined;
+    if (value === undefined && old === undefined) return undefined;
+    this.changes++;
+    this.kept = undefined;
+    if (this.rows === NO_ROWS) this.allocate();
     for (let i = 0; i < indexOf.length; i++) {
       const of = indexOf[i] as IndexOf<V>;
       const before = old === undefined ? undefined : of(old, key);
@@ -239,6 +233,9 @@ export class Table<V> {
       if (typeof after === 'string') add(index, after, key);
       else if (after !== undefined) for (const one of after) add(index, one, key);
     }
+    if (value === undefined) this.rows.delete(key);
+    else this.rows.set(key, value);
+    return old;
   }
 }
 

@@ -8,8 +8,7 @@ export const isLight = (body: Body): boolean => 'light' in body;
 export function lightBody(body: Body): Body {
   const own = typeOf(body).light?.(body);
   if (own !== undefined) return own as Body;
-  const { type, requestId, reply } = body;
-  return isSmall(body) ? body : ({ type, requestId, reply, ...primitives(body) } as Body);
+  return isSmall(body) ? body : (primitives(body) as Body);
 }
 
 function isSmall(body: Body): boolean {
@@ -18,8 +17,12 @@ function isSmall(body: Body): boolean {
 }
 
 function primitives(body: Body): object {
-  const kept: Record<string, unknown> = { light: true };
-  for (const [name, value] of Object.entries(body)) if (typeof value !== 'object') kept[name] = value;
+  const { type, requestId, reply } = body;
+  const kept: Record<string, unknown> = { type, requestId, reply, light: true };
+  for (const name in body) {
+    const value = body[name as keyof Body];
+    if (typeof value !== 'object') kept[name] = value;
+  }
   const { config } = body as { config?: { name?: string; namespace?: string; image?: string } };
   if (config?.name !== undefined) kept.config = { name: config.name, namespace: config.namespace, image: config.image };
   return kept;

@@ -124,7 +124,7 @@ export function recordEvent(
   const tokens = tokensAt(before, now);
   const isSpam = tokens < 1;
   let all = before.seen;
-  if (seen !== undefined) all = replaced(all, seen, { ...seen, count: seen.count + 1 });
+  if (seen !== undefined) all = replaced(all, seen, extended(seen, { count: seen.count + 1 }));
   else if (!isSpam) all = all.concat(seenOnce(occurrence, fieldPath, told)).slice(-MAX_SEEN_OF_OBJECT);
   histories.set(key, { seen: all, similar, tokens: isSpam ? before.tokens : tokens - 1, at: isSpam ? before.at : now });
   if (isSpam) return [];

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
+import { extended } from '../share.ts';
 import { newRequestId, refusedRequest, requestOf } from './connection.ts';
 import { failedToList } from './log-lines.ts';
 import { type Answer, type ApiRequest, PROTOBUF } from './messages.ts';
@@ -58,7 +59,7 @@ export function hasSynced(client: ClientState): boolean {
 function list(client: ClientState, informer: InformerState, env: Env): Effect {
   informer.phase = 'listing';
   informer.requestId = newRequestId(client, env);
-  const query = { ...informer.query, resourceVersion: informer.synced ? informer.resourceVersion : '0' };
+  const query = extended(informer.query, { resourceVersion: informer.synced ? informer.resourceVersion : '0' });
   return send(client.server, request(client, informer, query));
 }
 
@@ -71,12 +72,11 @@ export function watchAgain(client: ClientState, informer: InformerState): ApiReq
   informer.phase = 'watching';
   informer.requestId = client.nextRequestId++;
   for (const dormant of carriedBy(client, informer)) dormant.requestId = client.nextRequestId++;
-  const query = {
-    ...informer.query,
+  const query = extended(informer.query, {
     watch: 'true',
     allowWatchBookmarks: 'true',
     resourceVersion: informer.resourceVersion,
-  };
+  });
   return request(client, informer, query);
 }
 

@@ -1,5 +1,6 @@
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Effect, timer } from '../../kernel/types.ts';
+import { extended } from '../share.ts';
 
 /** Why a key is in the queue: the message that put it there first. */
 export interface Queued {
@@ -60,7 +61,7 @@ export function moveToFront({ queued }: Workqueue, keys: readonly string[]): voi
 function alsoFor(target: Table<Queued>, key: string, there: Queued, cause: number): void {
   const { also = [] } = there;
   if (cause === there.cause || also.length === MAX_ALSO || also.at(-1) === cause) return;
-  target.set(key, { ...there, also: [...also, cause] });
+  target.set(key, extended(there, { also: [...also, cause] }));
 }
 
 /** Takes the next key to work on; the caller must call `done` for it later. */

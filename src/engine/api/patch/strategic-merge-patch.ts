@@ -1,6 +1,6 @@
 import { goValue } from '../go-value.ts';
 import { orderProblem } from '../patch-order.ts';
-import { deepEqual, extended, mapShared, without } from '../share.ts';
+import { copyOf, deepEqual, mapShared, without } from '../share.ts';
 import { type Field, type FieldType, ORDER } from './field-type.ts';
 import { isObject, type JsonObject } from './json.ts';
 
@@ -43,8 +43,10 @@ function mergeObject(original: JsonObject, patch: JsonObject, type: FieldType | 
     else if (change !== null) value = mergeValue(old, change, fieldOf(type, name));
     if (value === undefined ? !(field in result) : deepEqual(old, value)) continue;
     if (value === undefined) result = without(result, field);
-    else if (result === original) result = extended(original, { [field]: value });
-    else (result as Record<string, unknown>)[field] = value;
+    else {
+      if (result === original) result = copyOf(original);
+      (result as Record<string, unknown>)[field] = value;
+    }
   }
   return result;
 }

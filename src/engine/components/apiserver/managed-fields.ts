@@ -75,7 +75,8 @@ function entriesForStatus(
     const { changed, removed } = compareObjects(before, after, type, writer.reset);
     return own ? union(difference(own.fieldsV1 as FieldSet, removed), changed) : changed;
   };
-  return arranged([...others, deferredEntry(writer, next.apiVersion, fields, writes)]);
+  others.push(deferredEntry(writer, next.apiVersion, fields, writes));
+  return arranged(others.slice());
 }
 
 const isOf = (entry: ManagedFieldsEntry, writer: Writer, apiVersion: string): boolean =>

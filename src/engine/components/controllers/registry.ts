@@ -11,13 +11,13 @@ export class ControllerRegistry {
   /** In the order in which each sees a change. */
   readonly controllers: readonly Listed[];
   readonly informers: Partial<Record<InformerName, InformerSpec>>;
-  private readonly byName: ReadonlyMap<string, Listed>;
+  private readonly places: ReadonlyMap<string, number>;
   private readonly observers = new Map<string, Listed[]>();
 
   /** It has informers only for the kinds that `version` serves. */
   constructor(controllers: readonly Listed[], version?: string) {
     this.controllers = controllers;
-    this.byName = new Map(controllers.map((controller) => [controller.name, controller]));
+    this.places = new Map(controllers.map(({ name }, place) => [name, place]));
     const names = controllers.flatMap(({ watches, reads = [] }) => [...watches, ...reads]);
     this.informers = informersFor(new Set(names.filter((name) => isServedBy(version, kinds[name] ?? {}))));
     for (const controller of controllers)
@@ -26,8 +26,14 @@ export class ControllerRegistry {
   }
 
   named(name: string): Controller | undefined {
-    const listed = this.byName.get(name);
+    const listed = this.controllers[this.places.get(name) ?? this.controllers.length];
     return listed && awake(listed);
+  }
+
+  /** Some of its controllers, in its own order. */
+  inOrder(some: readonly Controller[]): Controller[] {
+    const placeOf = ({ name }: Controller): number => this.places.get(name) as number;
+    return some.slice().sort((a, b) => placeOf(a) - placeOf(b));
   }
 
   observersOf(informer: string): readonly Listed[] {

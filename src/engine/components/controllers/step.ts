@@ -197,10 +197,9 @@ class Turn {
   /** Lets every controller with free workers take keys from its queue. */
   pump(): void {
     if (!this.state.running || this.withWork.length === 0) return;
-    for (const { name } of this.registry.controllers) {
-      const controller = this.withWork.find((one) => one.name === name);
-      const own = controller && this.state.controllers[name];
-      if (!controller || !own) continue;
+    for (const controller of this.registry.inOrder(this.withWork)) {
+      const own = this.state.controllers[controller.name];
+      if (!own) continue;
       while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {
         const next = take(own.queue);
         if (next === undefined) break;

@@ -1,5 +1,6 @@
 import type { Container, LifecycleHandler, Pod } from '../../../model/api/generated/types.ts';
 import { goQuoted } from '../../api/go-value.ts';
+import { extended } from '../../api/share.ts';
 import type { ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { grpcError, podRef } from './kubelet.ts';
 
@@ -54,7 +55,7 @@ export function connectionError(
   { outcome, url: last, body }: NetworkProbeResponse,
 ): string | undefined {
   if (outcome === 'connected' || target?.handler.kind !== 'http') return undefined;
-  const { scheme, host, port, path } = last ?? { ...target, ...target.handler };
+  const { scheme, host, port, path } = last ?? extended(target, target.handler);
   const isUsual = last && port === (scheme === 'https' ? 443 : 80);
   const url = `Get "${scheme.toLowerCase()}://${host}${isUsual ? '' : `:${port}`}${path}"`;
   switch (outcome) {

@@ -1,5 +1,6 @@
 import type { Container } from '../../../model/api/generated/types.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
+import { extended } from '../../api/share.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -113,7 +114,7 @@ function nextPull(k: Kubelet): void {
 export function pullProgress(k: Kubelet, { doneBytes, totalBytes }: PullProgress): void {
   const key = k.state.pulls.firstKey();
   const pull = key === undefined ? undefined : k.state.pulls.get(key);
-  if (key !== undefined && pull) k.state.pulls.set(key, { ...pull, doneBytes, totalBytes });
+  if (key !== undefined && pull) k.state.pulls.set(key, extended(pull, { doneBytes, totalBytes }));
 }
 
 export function imagePulled(k: Kubelet, key: string, answer: PullImageResponse): void {

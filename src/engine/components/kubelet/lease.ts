@@ -1,6 +1,7 @@
 import type { Lease } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Call, call, dropConnection } from '../../api/client/index.ts';
+import { extended } from '../../api/share.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { after, type Kubelet, type Tag } from './kubelet.ts';
 import { DEFAULT_SETTINGS, settingsOf } from './settings.ts';
@@ -41,12 +42,11 @@ function write(k: Kubelet, old: Lease | undefined): void {
   const { config, kept } = k.state;
   const { name } = config;
   const uid = kept.get('node')?.metadata.uid;
-  const spec = {
-    ...old?.spec,
+  const spec = extended(old?.spec ?? {}, {
     holderIdentity: name,
     leaseDurationSeconds: settingsOf(config).leaseSeconds,
     renewTime: toRFC3339Micro(k.env.wallNow),
-  };
+  });
   if (old) send(k, { method: 'PUT', path: `${LEASES}/${name}`, body: { ...old, spec } }, 'put');
   else {
     const ownerReferences = uid ? [{ apiVersion: 'v1', kind: 'Node', name, uid }] : undefined;

@@ -1,7 +1,7 @@
 import type { Container, Pod, PodSpec } from '../../../model/api/generated/types.ts';
 import { bytes, compareQuantities, cpuMillis } from '../../../model/api/quantity.ts';
 import { isStartedAgain } from '../../api/kinds/pod/restarts.ts';
-import { lastResultOf } from '../../api/share.ts';
+import { extended, lastResultOf } from '../../api/share.ts';
 import type { ContainerConfig } from '../../os/cri/messages.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
@@ -144,5 +144,5 @@ function mergeSecurity(
     ...(all.supplementalGroupsPolicy === 'Strict' && { ignoresImageGroups: true }),
     ...(all.fsGroupChangePolicy === 'OnRootMismatch' && { keepsOwners: true }),
   };
-  return groups.length > 0 || Object.keys(given).length > 0 ? { ...given, groups } : undefined;
+  return groups.length > 0 || Object.keys(given).length > 0 ? extended(given, { groups }) : undefined;
 }

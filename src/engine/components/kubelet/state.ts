@@ -319,7 +319,7 @@ export interface KubeletState {
   ready: boolean;
   cleaned: boolean;
   /** The pods that it has found at its start are still to be admitted, which needs the Node and the static pods. */
-  isAdmissionDue?: true;
+  isAdmissionDue?: true | undefined;
   readonly node: NodeState;
   /** Static pods whose mirror is being made. */
   readonly mirroring: Table<true>;

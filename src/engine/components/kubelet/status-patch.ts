@@ -1,5 +1,5 @@
 import type { PodCondition, PodStatus } from '../../../model/api/generated/types.ts';
-import { deepEqual, extended } from '../../api/share.ts';
+import { deepEqual, extended, sharingEqual } from '../../api/share.ts';
 import { conditionOf } from './conditions.ts';
 import { isResizeOver } from './resize.ts';
 
@@ -79,14 +79,18 @@ function patchConditions(
   for (const { type } of base)
     if (conditionOf(wanted, type) === undefined && !isResizeOver(type, wanted)) order.push({ type });
   for (const { type } of wanted) order.push({ type });
-  patch['$setElementOrder/conditions'] = order;
-  patch.conditions = changed;
+  patch['$setElementOrder/conditions'] = sharedOrder('conditions', order);
+  // The log keeps this list, and an array that was pushed to has room for 16 more.
+  patch.conditions = changed.slice();
 }
 
+/** Nearly all pods have the same conditions. */
+const sharedOrder = sharingEqual<object[]>();
+
 function conditionPatch(there: PodCondition, wanted: PodCondition): object {
-  const patch = extended<object, Record<string, unknown>>(wanted, {});
-  if (there.reason && !wanted.reason) patch.reason = null;
-  if (there.message && !wanted.message) patch.message = null;
+  let patch: object = wanted;
+  if (there.reason && !wanted.reason) patch = extended(patch, { reason: null });
+  if (there.message && !wanted.message) patch = extended(patch, { message: null });
   return patch;
 }
 

@@ -246,7 +246,7 @@ function afterList(k: Kubelet): void {
       if (worker && !objectsAreKnown(k, worker)) continue;
       state.waiting.delete(uid);
       if (worker?.task?.at !== 'objects') continue;
-      state.pods.set(uid, { ...worker, task: null, endedAt: -1 });
+      update(k, worker, { task: null, endedAt: -1 });
       syncSoon(k, uid);
     }
   }

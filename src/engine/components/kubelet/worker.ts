@@ -104,7 +104,7 @@ export function admitFoundPods(k: Kubelet): void {
   const { state } = k;
   const { informers } = state.client;
   if (!state.isAdmissionDue || !state.ready || !informers.pods?.synced || !informers.node?.synced) return;
-  delete state.isAdmissionDue;
+  state.isAdmissionDue = undefined;
   const found = [...state.pods.values()].filter(({ isStatic, stage }) => !isStatic && stage === 'sync');
   if (found.length === 0) return;
   if (!isRestoring(k)) {

@@ -1,5 +1,6 @@
 /** The requests that begin at the runtime of a pod's own node: probes, hooks and forwarded ports. No rule is in their way. */
 
+import { extended } from '../../api/share.ts';
 import { type Body, type Effect, type Env, send, timer } from '../../kernel/types.ts';
 import type { NetworkProbeResponse } from '../../os/cri/messages.ts';
 import {
@@ -44,7 +45,7 @@ export function sendProbe(
   const { host, port, path, scheme } = url;
   const { tls: _, ...plain } = given.request;
   const tls = scheme === 'https' && { tls: { serverName: host, trusts: 'all' as const } };
-  const request = { ...plain, port, path, ...tls };
+  const request = extended(plain, { port, path, ...tls });
   const { from, requestId, until } = given;
   const asker: KubeletAsker = { for: 'probe', key: probed.id, from, requestId, until, request, url };
   const sandbox = state.sandboxes.get(probed.podSandboxId);

@@ -1,11 +1,9 @@
-import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Env } from '../../kernel/types.ts';
 import { enforces } from '../../os/node/start-rules.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { Failure, InputPending } from '../../os/shell/failure.ts';
-import type { FileSystem } from '../../os/shell/file-system.ts';
 import { macOf } from '../../os/shell/network.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { baseName, linesOf, print } from '../../os/shell/tools/io.ts';
@@ -91,11 +89,13 @@ export function worldOf(
   const launch = launchOf(state, container, files);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';
   const address = (): string => addressOf(state, state.sandboxes.get(container.podSandboxId) as Sandbox);
-  const own: Omit<ContainerWorld, Exclude<keyof FileSystem, 'writeFile'>> = {
+  const world: ContainerWorld = {
+    pid,
+    // With a leading spread, each world would have a hidden class of its own.
+    ...files,
     now: env.now,
     wallNow: env.wallNow,
     startedAt: container.upSince,
-    pid,
     hasOpenInput,
     hasOpenPipe: pid === 1 && container.config.isPipe === true,
     isBusybox,
@@ -155,7 +155,6 @@ export function worldOf(
     },
     runOnNode: (script) => part('procfs').runOnNode(state, world, script),
   };
-  const world: ContainerWorld = extended(files, own);
   return world;
 }
 

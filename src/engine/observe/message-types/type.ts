@@ -2,7 +2,6 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import type { MessageFact, Speaker } from '../../../words/facts.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
-import { sharingEqual } from '../../api/share.ts';
 import type { Body, BodyOf, Message } from '../../kernel/types.ts';
 
 /** Looks up a message that is still remembered. */
@@ -38,12 +37,23 @@ export const MOST_NAMED = 20;
 export const keyOf = ({ apiVersion, kind, metadata }: KubernetesObject): string =>
   `${distinctKindOf({ apiVersion, kind })}/${metadata.namespace ?? ''}/${metadata.name}`;
 
-const shareName = sharingEqual<object>();
+interface Name {
+  readonly kind: string | undefined;
+  readonly metadata: { readonly name: string; readonly namespace: string | undefined };
+}
+
+const recentNames = new Map<string, Name>();
+const MAX_RECENT_NAMES = 1024;
 
 /** What is left of an object in a light body. The dozens of messages about one object share it. */
 export function nameOf(object: unknown): object | undefined {
   const { kind, metadata } = (object ?? {}) as Partial<KubernetesObject>;
   if (!metadata) return undefined;
   const { name, namespace } = metadata;
-  return shareName(name, { kind, metadata: { name, namespace } });
+  const recent = recentNames.get(name);
+  if (recent !== undefined && recent.kind === kind && recent.metadata.namespace === namespace) return recent;
+  if (recentNames.size >= MAX_RECENT_NAMES) recentNames.clear();
+  const made = { kind, metadata: { name, namespace } };
+  recentNames.set(name, made);
+  return made;
 }

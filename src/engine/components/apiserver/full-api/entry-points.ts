@@ -70,7 +70,7 @@ const CONFIGURATIONS = [
 export function mayCallOut({ state, info, request }: Handling): boolean {
   if (info.resource.custom?.conversionWebhook) return true;
   const isAdmitted = request.method !== 'GET' || info.subresource !== '';
-  return isAdmitted && CONFIGURATIONS.some((one) => state.objects.keysBy('collection', one).size > 0);
+  return isAdmitted && CONFIGURATIONS.some((one) => state.objects.hasAny('collection', one));
 }
 
 /** Both phases of admission, for a request between whose phases nothing happens. Only a refusal or a change is returned. */

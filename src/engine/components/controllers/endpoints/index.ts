@@ -4,7 +4,7 @@ import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { creating, replacing } from '../../../api/client/writes.ts';
 import { ENDPOINTS_MANAGER, endpointsOf, OVER_CAPACITY, selectsPods } from '../../../api/endpoints.ts';
-import { deepEqual, put } from '../../../api/share.ts';
+import { deepEqual, extended, put } from '../../../api/share.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, type ControllerContext, DONE } from '../controller.ts';
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
@@ -52,7 +52,7 @@ export const endpointsController: Controller<EndpointsState> = {
       OVER_CAPACITY,
       wanted.metadata.annotations?.[OVER_CAPACITY] as string,
     );
-    return { calls: [replacing({ ...wanted, metadata: { ...live.metadata, labels, annotations } })] };
+    return { calls: [replacing({ ...wanted, metadata: extended(live.metadata, { labels, annotations }) })] };
   },
 };
 

@@ -11,6 +11,7 @@ import { hasNamedTarget, isListed, portsOf } from '../../../../model/api/service
 import { onceForEach } from '../../../../model/once-for-each.ts';
 import { namespacedKey } from '../../../api/client/informer.ts';
 import type { Call } from '../../../api/client/messages.ts';
+import { extended, put } from '../../../api/share.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { type AddressType, endpointOf, endpointsEqual, groupOf, readyCondition } from './endpoint.ts';
 import type { EndpointSliceState, KnownSlice } from './state.ts';
@@ -322,10 +323,10 @@ function update(round: Round, draft: Draft, labels: Record<string, string>): Cal
   const key = draft.key as string;
   const { slice } = draft.from as KnownSlice;
   const { annotations: { [TRIGGER_TIME]: _last, ...others } = {}, ...metadata } = slice.metadata;
-  const annotations = round.trigger === '' ? others : { ...others, [TRIGGER_TIME]: round.trigger };
+  const annotations = round.trigger === '' ? others : put(others, TRIGGER_TIME, round.trigger);
   const body = {
     ...slice,
-    metadata: { ...metadata, labels, ...(Object.keys(annotations).length > 0 && { annotations }) },
+    metadata: extended(metadata, Object.keys(annotations).length > 0 ? { labels, annotations } : { labels }),
     endpoints: draft.endpoints,
     ports: draft.ports,
   };

@@ -1,6 +1,8 @@
 /** The kubelet's side of probes that are skipped (runtime/shortcuts/). */
+
 import type { Container, Probe } from '../../../../model/api/generated/types.ts';
 import { PROBE_HISTORY } from '../../../../model/protocol/node-details.ts';
+import { extended } from '../../../api/share.ts';
 import { skipsHeartbeat } from '../../../api/shortcuts/heartbeats.ts';
 import { cancel, FORGOTTEN, send, timer } from '../../../kernel/types.ts';
 import type { Kubelet } from '../kubelet.ts';
@@ -39,7 +41,7 @@ export const probeAt = (probe: ProbeWorker, now: number): ProbeWorker =>
 function passed(probe: ProbeWorker, times: number, probedAt = probe.probedAt + times * probe.everyMs): ProbeWorker {
   let { forDisplay } = probe;
   for (let i = Math.min(times, PROBE_HISTORY); i > 0; i--) forDisplay = withResult(forDisplay, true);
-  return { ...probe, run: probe.run + times, probedAt, forDisplay };
+  return extended(probe, { run: probe.run + times, probedAt, forDisplay });
 }
 
 /** The probes of a pod, or of all pods, were steady until then. They go on in their periods. */
