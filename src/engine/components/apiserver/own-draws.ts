@@ -12,5 +12,6 @@ export function withOwnDraws(env: Env, request: ApiRequest, { resource }: Reques
   const onlyLooks = request.method === 'GET' ? !isUsualInformer : request.query?.dryRun !== undefined;
   if (!onlyLooks) return env;
   const stream = { position: hash32(env.self, env.messageId) };
-  return Object.create(env, { random: { value: () => draw(stream) } });
+  // A copy, because V8 would give each heir of an `env` a hidden class of its own.
+  return Object.assign(Object.create(Object.getPrototypeOf(env)), env, { random: () => draw(stream) });
 }

@@ -1,3 +1,4 @@
+import { extended } from '../../api/share.ts';
 import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
 import { givenImage } from '../../os/cri/image-description.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../../os/cri/messages.ts';
@@ -67,7 +68,7 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
     const image = storeImage(state.images, pull.image, pull.description);
     return [...end(state, key, pull, known ? { image } : { image, note: noteOf(pull.image) }), ...statusEffects(state)];
   }
-  state.pulls.set(key, { ...pull, quarter });
+  state.pulls.set(key, extended(pull, { quarter }));
   const next = timer(`pull/${key}`, total / BYTES_PER_MS / QUARTERS, { periodic: false });
   if (quarter === 0) return [next];
   const progress: PullProgress = {

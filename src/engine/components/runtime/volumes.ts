@@ -1,4 +1,4 @@
-import { deepEqual } from '../../api/share.ts';
+import { deepEqual, extended } from '../../api/share.ts';
 import { hash32 } from '../../kernel/random.ts';
 import type { ContainerConfig, Mount } from '../../os/cri/messages.ts';
 import { serviceAccountFiles } from '../../os/cri/service-account.ts';
@@ -128,7 +128,7 @@ export function placeInVolume(
   } = container.config;
   const open = 0o777 | (isInMemory(mount) ? STICKY : 0) | (gid && SET_GROUP);
   const top = { at: container.createdAt, gid, mode: open };
-  if (files) return { ...common, isExact: true, ...writtenByKubelet(state, container, mount, rest, top) };
+  if (files) return extended(common, { isExact: true, ...writtenByKubelet(state, container, mount, rest, top) });
   const used = (): number => bytesBelow(state.files, hostPath);
   return {
     ...common,
