@@ -15,17 +15,19 @@ const MOST_CHARACTERS = 4_500_000;
 /** Keeps what is shown under the address, until the returned function is called; without an address nothing is kept. */
 export function keepWork(session: Session, addressOf: () => string | undefined): () => void {
   let isWarned = false;
-  return followMoment(session, (moment) => {
-    const address = addressOf();
+  const isWanted = (): boolean =>
+    addressOf() !== undefined && session.past.getState().loading === undefined && !guideOf(session)?.isUnderWay;
+  const take = (moment: Moment): void => {
+    const address = addressOf() as string;
     const guide = guideOf(session);
-    if (address === undefined || session.past.getState().loading !== undefined || guide?.isUnderWay) return;
     // The address alone makes such a cluster again.
     if (session.mirror.run === 1 && moment.inputs.length === 0 && guide === undefined) forget(address);
     else if (!keep(address, moment, isOwnRun(session), guide?.isUnsolved ?? false) && !isWarned) {
       say(session, TEXT.tooLargeForReload);
       isWarned = true;
     }
-  });
+  };
+  return followMoment(session, take, isWanted);
 }
 
 function forget(address: string): void {

@@ -80,8 +80,11 @@ const AT_REST_MS = 3_000;
 const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
-/** Hands over the moment at once after an act and shortly after any other change, until the returned function is called. */
-export function followMoment(session: Session, take: (moment: Moment) => unknown): () => void {
+/**
+ * Hands over the moment at once after an act and shortly after any other change, until the returned function is called.
+ * The sight is noted before the engine answers with the run, so `isWanted` has to hold at both times.
+ */
+export function followMoment(session: Session, take: (moment: Moment) => unknown, isWanted = () => true): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waitMs = EVERY_MS;
   let isTaking = false;
@@ -89,13 +92,14 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
   let takenAt = Number.NEGATIVE_INFINITY;
   const hand = async (): Promise<void> => {
     timer = undefined;
+    if (!isWanted()) return;
     // In a large cluster the engine's share of the work counts too, and it must not be asked again before it has answered.
     isTaking = session.mirror.isCrowded;
     const asked = performance.now();
     takenAt = asked;
     const moment = await takeMoment(session, true);
     const began = isTaking ? asked : performance.now();
-    await take(moment);
+    if (isWanted()) await take(moment);
     waitMs = clamp((performance.now() - began) / SHARE_OF_TIME, EVERY_MS, LONGEST_MS);
     isTaking = false;
     if (isStale) changed();
@@ -114,7 +118,7 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     if (!isOnlyOlder || performance.now() - takenAt > AT_REST_MS) changed();
   };
   const stops = [
-    ...[guideStore(session), session.view, session.camera].map((store) => store.subscribe(changed)),
+    ...[guideStore(session), session.view, session.camera, session.past].map((store) => store.subscribe(changed)),
     session.playback.subscribe(played),
     session.mirror.subscribe('marks', () => {
       changed();
