@@ -4,6 +4,7 @@ import { type FocusEvent, type KeyboardEvent, type MouseEvent, useEffect } from 
 import { isViewAddress } from '../../model/view-addresses.ts';
 import type { Point } from '../../scene/kit/geometry.ts';
 import type { Action, Box, Scene } from '../../scene/kit/scene.ts';
+import { TOUCH } from '../kit/use-media.ts';
 import { useSession } from '../session/context.ts';
 import { spokenSide } from '../session/fault-sides.ts';
 import { enterView } from '../session/inside.ts';
@@ -12,6 +13,7 @@ import { type LineTo, select } from '../session/view.ts';
 import { putOnSide } from './cutting/put-on-side.ts';
 import { wireAt } from './cutting/wires.ts';
 import { handleOf, isShownBy, isWalkable, neighbour, objectKeyOf, tabStopStore } from './keyboard.ts';
+import { buttonMeant } from './near-miss.ts';
 import { onSecondClick } from './second-click.ts';
 import type { Camera } from './use-camera.ts';
 
@@ -24,6 +26,9 @@ interface BoxEvents {
   onKeyDown(event: KeyboardEvent): void;
   onFocus(event: FocusEvent): void;
 }
+
+/** So many pixels around a lesson's button belong to it on a touch screen. */
+const REACH = 18;
 
 export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Action) => void): BoxEvents {
   const session = useSession();
@@ -39,6 +44,15 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
   const boxAt = ({ target }: { target: EventTarget }): Box | undefined => {
     const id = target instanceof Element ? target.closest<HTMLElement>('.react-flow__node')?.dataset.id : undefined;
     return scene.boxes.find((box) => box.id === id);
+  };
+  /** A lesson's picture has only the buttons that its tasks need, so a tap beside one was meant for it. */
+  const boxPressed = (event: MouseEvent): Box | undefined => {
+    const hit = boxAt(event);
+    const isTap = event.detail > 0 && session.view.getState().ledBy === 'task' && matchMedia(TOUCH).matches;
+    if (!isTap || hit?.action || (!hit && (event.target as Element).closest('button, input, [role="slider"]')))
+      return hit;
+    const at = flow.screenToFlowPosition({ x: event.clientX, y: event.clientY });
+    return buttonMeant(scene.boxes, at, hit, REACH / flow.getZoom()) ?? hit;
   };
   const pointAt = (box: Box | undefined): void =>
     pointingStore(session).setState({ fromPicture: box && objectKeyOf(box) });
@@ -58,7 +72,7 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
     onClick(event) {
       const wire = scene.wires.find(({ id }) => id === (event.target as SVGElement).dataset.wire);
       if (wire?.action !== undefined) return perform(wire.action);
-      const box = boxAt(event);
+      const box = boxPressed(event);
       if (box === undefined || putOnSide(session, box.id)) return;
       if (box.action !== undefined) perform(box.action);
       // Enter selects a box, and a second Enter goes into it.

@@ -1,5 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
-import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react';
+import { type KeyboardEvent, type PointerEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { centre, type Point } from '../../../scene/kit/geometry.ts';
 import type { Action, Box, DragStop } from '../../../scene/kit/scene.ts';
 import { useSession } from '../../session/context.ts';
@@ -14,13 +15,18 @@ interface DragHandleProps {
   perform(action: Action): void;
 }
 
-/** Moves a box among its stops, by pointer or with the arrow keys and Enter. The view draws each stop as it is reached. */
+/**
+ * Moves a box among its stops, by pointer or with the arrow keys and Enter. The view draws each stop as it is reached.
+ * With only two stops, a click or a tap moves it too.
+ */
 export function DragHandle({ box, action, perform }: DragHandleProps): ReactNode {
   const session = useSession();
   const flow = useReactFlow();
   const grip = useRef<{ readonly offset: Point; hasMoved: boolean }>(undefined);
+  const wasDragged = useRef(false);
   const { name, value, stops } = action;
   const place = stops.findIndex((stop) => stop.value === value);
+  const isSwitch = stops.length === 2;
   const goTo = (stop: DragStop | undefined): void => stop && setChoice(session, name, stop.value);
   const pointOf = ({ clientX, clientY }: PointerEvent): Point => flow.screenToFlowPosition({ x: clientX, y: clientY });
   const cancel = (): void => {
@@ -46,7 +52,18 @@ export function DragHandle({ box, action, perform }: DragHandleProps): ReactNode
   const letGo = (): void => {
     const { hasMoved } = grip.current ?? {};
     grip.current = undefined;
+    wasDragged.current = hasMoved === true;
     if (hasMoved) perform(action);
+  };
+  const latest = useRef(action);
+  useLayoutEffect(() => {
+    latest.current = action;
+  });
+  const flip = (): void => {
+    if (!isSwitch || wasDragged.current) return;
+    // The view has to draw the other stop before the action has the acts for it.
+    flushSync(() => goTo(stops[1 - place]));
+    perform(latest.current);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
@@ -64,6 +81,7 @@ export function DragHandle({ box, action, perform }: DragHandleProps): ReactNode
       className={`nopan ${styles.handle}`}
       style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
       data-part={box.id}
+      data-switch={isSwitch}
       aria-label={box.label}
       aria-valuemin={0}
       aria-valuemax={stops.length - 1}
@@ -73,6 +91,9 @@ export function DragHandle({ box, action, perform }: DragHandleProps): ReactNode
       onPointerMove={move}
       onPointerUp={letGo}
       onPointerCancel={cancel}
+      onClick={flip}
+      // A finger that rests before it moves would open the browser's menu, which ends the drag.
+      onContextMenu={(event) => event.preventDefault()}
       onBlur={cancel}
       onKeyDown={onKeyDown}
     />

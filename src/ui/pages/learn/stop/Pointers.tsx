@@ -23,11 +23,12 @@ export function Pointers({ scene }: { readonly scene: Scene }): ReactNode {
   const [triedIn, setTriedIn] = useState<string>();
   useEffect(() => {
     const note = ({ target }: Event): void => {
-      if (target instanceof Element && target.closest('[data-part]')) setTriedIn(task?.text);
+      const part = target instanceof Element ? target.closest<HTMLElement>('[data-part]')?.dataset.part : undefined;
+      if (scene.boxes.some(({ id, action }) => action && id === part)) setTriedIn(task?.text);
     };
     addEventListener('click', note, true);
     return () => removeEventListener('click', note, true);
-  }, [task]);
+  }, [task, scene]);
   if (!stop || !task || task.text === triedIn || !isForPicture(stop, task)) return null;
   const names = [task.touch, stop.touch].find((ids) => typeof ids === 'object') ?? [];
   // Where a stop has a switch, that is for the tasks that break or heal, and the other controls are for the rest.
