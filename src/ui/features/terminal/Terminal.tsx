@@ -167,6 +167,7 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
             terminal={id}
             line={typed}
             onWord={(word) => commandLine.current?.choose(word)}
+            onLine={(line) => commandLine.current?.typeText(line)}
             onEarlier={() => commandLine.current?.recallEarlier()}
             onErase={() => commandLine.current?.eraseWord()}
             onEnter={() => commandLine.current?.enter()}

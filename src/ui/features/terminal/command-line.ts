@@ -6,6 +6,7 @@ import { remember, typedOf } from './typed.ts';
 
 const MOST_PASTED = 1_000_000;
 const MOST_OFFERS = 40;
+const PLACEHOLDER = /(?<= )(NAME|NAMESPACE|POD|NODE)( |$)/;
 
 /**
  * Edits the line before it is sent. It is an ordinary input, so that screen readers, phones and input methods work as
@@ -75,6 +76,7 @@ export class CommandLine {
   /** Puts a whole word in the place of the one that is being typed. */
   choose(word: string): void {
     this.replaceWord(/[/=]$/.test(word) ? word : `${word} `);
+    this.openPlaceholder();
   }
 
   /** Puts a command at the prompt without running it. The cursor takes the place of its dots, if it has any. */
@@ -83,6 +85,7 @@ export class CommandLine {
     // On a touch screen the keyboard opens only for the dots. Other words can be tapped.
     if (before !== '' && (after.length > 0 || !this.onEdit)) this.input.focus();
     this.set(before, after.join('…'));
+    if (after.length === 0) this.openPlaceholder(0);
   }
 
   /** Takes keys that were pressed elsewhere. Each line feed enters its line. */
@@ -100,6 +103,13 @@ export class CommandLine {
 
   eraseWord(): void {
     this.set(this.before.replace(/\S*\s*$/, ''), this.after);
+  }
+
+  /** On a touch screen, the cursor takes the place of the next word such as NAME, so that the words for it are offered. */
+  private openPlaceholder(from = this.before.length): void {
+    const { value } = this.input;
+    const found = this.onEdit && PLACEHOLDER.exec(value.slice(from));
+    if (found) this.set(value.slice(0, from + found.index), value.slice(from + found.index + found[0].length));
   }
 
   private replaceWord(text: string, note?: string): void {
