@@ -159,7 +159,7 @@ function typeOffers(definitions: Definitions, own: string, key: string | undefin
 }
 
 /** The other keys of the mapping at a position. A dash begins another mapping. */
-function siblingsAt(own: string, at: number): string[] {
+export function siblingsAt(own: string, at: number): string[] {
   const lines = own.split('\n');
   const index = own.slice(0, at).split('\n').length - 1;
   const indent = indentOf(lines[index] ?? '');
