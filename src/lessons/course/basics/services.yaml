@@ -120,6 +120,7 @@ stops:
     say: Callers need a name that stays. That is a Service.
 
   - name: Two ports
+    shop: false
     edit: service.yaml
     touch: [targetPort]
     choices: { requests: own }
@@ -172,7 +173,6 @@ stops:
   - name: A Service finds pods by their labels
     view: idea/labels/Service/default/shop
     objects: [Deployment/shop, Service/shop, Pod/preview]
-    shop: false
     edit: service.yaml
     mark: 'app: shop'
     touch: [label/track, label/app]

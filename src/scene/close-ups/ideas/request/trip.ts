@@ -26,7 +26,7 @@ export interface Trip extends Traffic {
   readonly app?: App;
   readonly pods: readonly Pod[];
   readonly more: number;
-  /** The last request was answered, but its pod is gone, or its Service has lost its ready pods or is redirected. */
+  /** The last request has reached a pod, but a new one would fare differently: that pod is gone, or the Service has changed. */
   readonly isOutdated: boolean;
   /** The Service's `targetPort` has changed since the last request. */
   readonly isRedirected: boolean;
@@ -96,7 +96,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
     isRedirected,
     app,
     sender: last?.sender ?? callerFor(sheet, key ?? app?.key ?? '') ?? 'outside',
-    isOutdated: stage === 'app' && (isGone || hasChanged),
+    isOutdated: stage === 'app' ? isGone || hasChanged : stage === 'door' && isRedirected,
     ...(key === undefined ? podsOf(app, reached) : podsBehind(sheet, key, MOST_PODS, reached)),
   };
 }
