@@ -42,6 +42,8 @@ export interface ComparisonQuestion {
   readonly first: StopPlace;
   readonly present: StopPlace;
   readonly isOver: boolean;
+  /** The stop is about to be over. Asking now plays the script's end, which makes the question that counts quick. */
+  readonly isEarly?: boolean;
 }
 
 export interface Comparison {

@@ -110,7 +110,7 @@ const keptScript = latest<ScriptedStop>();
 const keptStop = latest<StopComparison>();
 const keptResult = latest<{ at: number; comparison: Comparison }>();
 
-export function compare(history: History, { lesson, first, present, isOver }: ComparisonQuestion): Comparison {
+export function compare(history: History, { lesson, first, present, isOver, isEarly }: ComparisonQuestion): Comparison {
   const { cluster, branch, lastActAt = 0 } = history;
   const from = ({ index, names, at }: StopPlace): ScriptedStop =>
     new ScriptedStop(lesson, index, names, startAt(history, at));
@@ -119,6 +119,7 @@ export function compare(history: History, { lesson, first, present, isOver }: Co
     const own = present.index === first.index ? script : from(present);
     return new StopComparison(own, script.at(present.index) ?? own);
   });
+  if (isEarly) return stop.of(cluster, true);
   const look = () => ({ at: cluster.now, comparison: stop.of(cluster, isOver) });
   const looks = LOOKS_AFTER_MS.filter((ms) => lastActAt + ms <= cluster.now).length;
   const kept = keptResult(history, [branch, first, present, isOver, lastActAt, looks], look);

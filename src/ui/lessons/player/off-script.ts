@@ -73,6 +73,12 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
   return result;
 }
 
+/** Has the engine do the slow part of the conclusion's comparison ahead of time. That comparison reports any failure. */
+export async function prepareConclusion(session: Session): Promise<void> {
+  const question = questionOf(lessonStore(session).getState());
+  if (question) await call(session, 'lessons', 'compare', { ...question, isEarly: true }).catch(() => {});
+}
+
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Keeps comparing for as long as a stop is shown. */

@@ -6,9 +6,10 @@ import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonStore, stopOf } from '../player/store.ts';
 
-const LOOK_EVERY_MS = 600;
+const FIRST_LOOK_MS = 600;
+const LOOK_EVERY_MS = 150;
 /** Some tasks end with a broken shop on purpose. */
-const MOST_LOOKS = 5;
+const MOST_LOOKS = 17;
 
 export function areCustomersFailing({ users }: Pick<ClusterState, 'users'>): boolean {
   const main = mainUsers(users);
@@ -39,7 +40,7 @@ export async function untilShown(session: Session, isLast: boolean, onSlow?: () 
     if (isBusy || index !== begun.index || lesson !== begun.lesson) isSameStop = false;
   });
   for (let look = 0; look < MOST_LOOKS; look++) {
-    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+    await new Promise((resolve) => setTimeout(resolve, look === 0 ? FIRST_LOOK_MS : LOOK_EVERY_MS));
     // What a prediction is about may be over in a few seconds.
     const isRecovering = isLast && !stopOf(begun)?.question && areCustomersFailing(session.mirror);
     if (!isSameStop || !(picture.isBehind || isRecovering)) break;

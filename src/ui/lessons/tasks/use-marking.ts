@@ -9,6 +9,7 @@ import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
+import { prepareConclusion } from '../player/off-script.ts';
 import { report } from '../player/runner.ts';
 import { lessonStore, stopOf } from '../player/store.ts';
 import { areAllDone, keepMarks, marksOf, openTaskOf, taskQuestionOf } from '../player/task-stops.ts';
@@ -92,6 +93,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
         session,
         marksOf(asked).map(({ isDone, early }) => ({ isDone, early })),
       );
+      if (areAllDone(marks)) void prepareConclusion(session);
       const sayToWatch = (): void => latestStore(session).setState({ underWay: open });
       if (!(await untilShown(session, areAllDone(marks), sayToWatch))) return;
     }
