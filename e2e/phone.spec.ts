@@ -72,13 +72,15 @@ test('the first lesson needs no typing, and shows the effect of each command', a
   await expect(prompt(page)).not.toBeFocused();
 });
 
-test('a tap on a pod shows the beginning of its description, and selects it only in that stop', {
+test('a tap on a pod offers its description without leaving the picture, and selects it only in that stop', {
   tag: '@long',
 }, async ({ page }) => {
   await page.goto('learn/first-pod.html#1');
   await button(page, RUN).tap();
   await expect(button(page, ONWARD)).toBeEnabled();
   await page.locator('[data-id="Pod/default/shop"] > button').tap();
+  await expectPicture(page);
+  await button(page, `${say('tasks.run')}: kubectl describe pod shop`).tap();
   await expect(page.getByRole('log')).toContainText('Events:');
   await expect(page.locator('.xterm-rows > div').first()).toContainText('kubectl describe pod shop');
   await button(page, ONWARD).tap();
@@ -151,6 +153,47 @@ test('an example is inserted and adapted, and a file that is refused stays in si
   for (const key of ['indent', 'indent'] as const) await button(page, say(`editor.touch.${key}`)).tap();
   await apply(page).tap();
   await expectPicture(page);
+});
+
+test('a tap just beside a button of the picture presses it', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/deployments.html#2');
+  const more = page.locator('[data-part^="scale-up/"]');
+  await more.tap({ trial: true });
+  const { x, y, width, height } = (await more.boundingBox())!;
+  await page.touchscreen.tap(x + width / 2, y + height + 14);
+  await expect(page.getByRole('log', { includeHidden: true })).toContainText('--replicas=2');
+  await expectPicture(page);
+});
+
+test('a label joins the selector with a tap', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/services.html#4');
+  await picture(page).getByRole('slider').tap();
+  await expect(button(page, ONWARD)).toBeEnabled();
+});
+
+test('a whole Deployment is written by tapping', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/deployments.html#6');
+  await tab(page, 'baker.yaml').tap();
+  const offers = page.getByRole('group', { name: say('editor.touch.offers') });
+  const taps = [
+    'replicas, 2, selector, matchLabels, app: baker, ← template, metadata, labels, app: baker',
+    '← spec, containers, name, baker, image, nginx:1.27',
+  ].flatMap((part) => part.split(', '));
+  for (const name of taps) await offers.getByRole('button', { name, exact: true }).tap();
+  await apply(page).tap();
+  await expect(button(page, ONWARD)).toBeEnabled();
+});
+
+test('a challenge keeps the statement of its problem in sight', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/nothing-rolls-out.html?seed=1#1');
+  const statement = page.locator('main h1 + p');
+  await tab(page, TERMINAL).tap();
+  await compose(page, 'kubectl get pods');
+  await expect(printed(page, 'Running').first()).toBeVisible();
+  await expectUncovered(statement);
+  await tab(page, PICTURE).tap();
+  await expectPicture(page);
+  await expectUncovered(statement);
 });
 
 const KEYBOARDS = {

@@ -18,6 +18,7 @@ import { offerRepair, repairHelp } from '../../features/editor/repair-help.ts';
 import { scrollToLineAt } from '../../features/editor/scroll.ts';
 import { runInTerminal } from '../../features/terminal/run.ts';
 import { Button } from '../../kit/Button.tsx';
+import { code } from '../../kit/Prose.tsx';
 import { TOUCH, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
@@ -145,7 +146,7 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
           {TEXT.file.apply}
         </Button>
         <p>
-          <code>{commandFor(name)}</code> <span data-state={state}>{state && TEXT.file.states[state]}</span>
+          {code(commandFor(name))} <span data-state={state}>{state && TEXT.file.states[state]}</span>
         </p>
         <Button look="plain" title={TEXT.file.resetHelp} onClick={() => view && replaceText(session, view, original)}>
           {TEXT.file.reset}

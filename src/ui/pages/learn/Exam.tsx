@@ -18,12 +18,12 @@ import { changeAttempt, useAttempt } from './exam-attempt.ts';
 import { TEXT } from './exam-text.ts';
 import card from './stop/card.module.css';
 import { Frame } from './stop/Frame.tsx';
-import layout from './stop/frame.module.css';
 import { StopPicture } from './stop/StopPicture.tsx';
 import { Terminal } from './stop/Tools.tsx';
 import { TEXT as STOP } from './stop/text.ts';
 import tools from './stop/tools.module.css';
 import { STACKED } from './stop/use-tools.ts';
+import layout from './stop/words.module.css';
 
 const RESULT_TABS = ['picture', 'terminal'] as const;
 

@@ -35,7 +35,7 @@ import { saveFiles } from '../../lessons/tasks/files.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import styles from './stop/frame.module.css';
+import styles from './stop/header.module.css';
 import { Progress } from './stop/Progress.tsx';
 import { isYourTurn, waitsForReader } from './stop/YourTurn.tsx';
 

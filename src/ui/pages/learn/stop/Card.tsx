@@ -115,7 +115,7 @@ function WatchCard({ stop, homework, onAfresh, onFinish = () => {} }: CardProps)
   const isTurn = isYourTurn(state);
   return (
     <>
-      <Conclusion onAfresh={onAfresh}>
+      <Conclusion onAfresh={onAfresh} meanwhile={<Said className={styles.beat} text={LESSON.watch} />}>
         {!isAsking(state) && <Said className={styles.asked} text={stop.question?.ask} />}
         <Question isHeld={waitsForReader(stop)} />
         {homework?.answer}

@@ -24,14 +24,16 @@ import { Aims, Win } from '../stars/Score.tsx';
 import { Card, type Leading } from './Card.tsx';
 import { Cook } from './Cook.tsx';
 import { Frame } from './Frame.tsx';
-import styles from './frame.module.css';
+import bar from './header.module.css';
 import { listenToKeys, useStopFocus } from './keys.ts';
 import { Introduction } from './OffScript.tsx';
 import { Record } from './Record.tsx';
 import { StopPicture } from './StopPicture.tsx';
+import side from './side.module.css';
 import { Files, Tools } from './Tools.tsx';
 import { TEXT } from './text.ts';
 import { useTools, workIn } from './use-tools.ts';
+import styles from './words.module.css';
 import { isYourTurn } from './YourTurn.tsx';
 
 const OutageCard = lazy(() => import('./OutageCard.tsx'));
@@ -120,7 +122,7 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
           <>
             {index === 0 && state.problems.length === 0 && still}
             {isSet && stop.goal && state.phase !== 'reached' && !tools.isDocked && (
-              <div className={styles.aims}>
+              <div className={side.aims}>
                 <Aims stop={stop} />
               </div>
             )}
@@ -133,7 +135,7 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
           {header}
           {/* The whole cluster marks what is broken, which homework may ask for. */}
           {!leading.homework && (
-            <button type="button" className={styles.whole} onClick={() => setWholeAt(isWhole ? undefined : index)}>
+            <button type="button" className={bar.whole} onClick={() => setWholeAt(isWhole ? undefined : index)}>
               <Icon name={isWhole ? 'close' : 'map'} /> <span>{isWhole ? TASKS.own : TASKS.whole}</span>
             </button>
           )}
@@ -141,7 +143,7 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
       }
       picture={
         isQuiz ? null : hasControl ? (
-          <div className={styles.control}>
+          <div className={side.control}>
             <Boundary resetKey={index}>
               <Control />
             </Boundary>
@@ -150,7 +152,7 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
           <StopPicture isWhole={isWhole} isEarlier={tools.tab === 'cause'} offersFreePlay />
         ) : (
           state.isBusy && (
-            <div className={styles.waiting}>
+            <div className={side.waiting}>
               {state.id !== undefined && <OwnShop />}
               <p className="starting">{state.visits.length > 0 ? LESSON.preparing : TEXT.starting}</p>
             </div>

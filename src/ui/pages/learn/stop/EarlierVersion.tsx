@@ -6,7 +6,7 @@ import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
 import { forgetStops } from '../progress/solved.ts';
-import styles from './frame.module.css';
+import styles from './header.module.css';
 import { TEXT } from './text.ts';
 
 /** Tells a reader whose work goes on in a released text that the lesson has been rewritten since. */

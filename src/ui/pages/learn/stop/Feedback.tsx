@@ -1,13 +1,14 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Task } from '../../../../lessons/format/lesson.ts';
-import type { TaskMark } from '../../../../lessons/format/tasks.ts';
+import { isForPicture, type TaskMark } from '../../../../lessons/format/tasks.ts';
 import { translatedOutput } from '../../../../words/output.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { useOffScript } from '../../../lessons/player/off-script.ts';
 import { restartStop } from '../../../lessons/player/runner.ts';
 import { Said } from '../../../lessons/player/Said.tsx';
+import { stopOf } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { draftsStore } from '../../../lessons/tasks/drafts.ts';
@@ -39,8 +40,17 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
   // The picture of an idea shows what is wrong by itself.
   const isMap = useView(({ address }) => !address.startsWith('idea/'));
   const health = useTrouble();
+  // The picture's + and − lead to the right number through wrong ones.
+  const stop = useLesson(stopOf);
+  const isCounting = latest.shortfall?.why === 'replicas' && stop !== undefined && isForPicture(stop, task);
+  const shortfall = isCounting ? undefined : latest.shortfall;
   const pods = session.mirror.keysOfKind('Pod');
-  const { text: advice, error, isReply } = adviceOn(task, mark, latest, drafts, isUnderWay, pods);
+  const {
+    text: advice,
+    error,
+    isReply,
+    isInEditor,
+  } = adviceOn(task, mark, { ...latest, shortfall }, drafts, isUnderWay, pods);
   const isOutdated = useIsRunning() && (isReply || error !== undefined);
   // The task before this one may have asked for that error.
   const [inherited] = useState(latest.output);
@@ -49,7 +59,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
     advice ?? (error ? failure : isEarlier ? TEXT.past : latest.line && isMap && !isHomework ? health : undefined);
   if (text === undefined || isOutdated || latest.damage?.isGone) return null;
   return (
-    <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'}>
+    <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'} data-in-editor={isInEditor}>
       <Said text={text} />
       {error && <samp>{translatedOutput(error)}</samp>}
       {!isHomework && task.hints?.some((hint) => hint.rewind && text.endsWith(hint.text)) && <StartAgain />}

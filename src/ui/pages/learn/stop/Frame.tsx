@@ -8,6 +8,7 @@ import { siteHas } from '../../../kit/site-parts.ts';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
+import bar from './header.module.css';
 import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
 import { useShortColumn } from './use-short-column.ts';
@@ -73,12 +74,12 @@ export function Frame({
       data-plain={picture === null}
       style={style}
     >
-      <header className={styles.header}>
+      <header className={bar.header}>
         {header}
         {/* Work that is marked has no link that leads to the lessons and their solutions. */}
         {siteHas('manual') && holds !== 'homework' && holds !== 'exam' && (
           <a
-            className={styles.manual}
+            className={bar.manual}
             href="../manual/learners/index.html"
             target="_blank"
             rel="noreferrer"
@@ -117,7 +118,7 @@ export function Frame({
 export function Title({ lesson, place }: { readonly lesson: Lesson; readonly place: string | undefined }) {
   const hasBoth = place !== undefined && lesson.stops.length > 1;
   return (
-    <b className={styles.title}>
+    <b className={bar.title}>
       {hasBoth && <span>{place}</span>} <span>{hasBoth ? lesson.title : (place ?? lesson.title)}</span>
     </b>
   );
@@ -125,7 +126,7 @@ export function Title({ lesson, place }: { readonly lesson: Lesson; readonly pla
 
 export function BackToLearn({ section = '' }: { readonly section?: string }) {
   return (
-    <a className={styles.back} href={`index.html${section}`}>
+    <a className={bar.back} href={`index.html${section}`}>
       <Icon name="chevronLeft" size={14} /> <span>{TEXT.learn}</span>
     </a>
   );

@@ -50,12 +50,18 @@ export function Introduction({ text, onAfresh }: WayBack & { readonly text: stri
   );
 }
 
+interface ConclusionProps extends WayBack {
+  readonly children: ReactNode;
+  /** Keeps the card from being empty during the comparison. */
+  readonly meanwhile?: ReactNode;
+}
+
 /** Its children conclude the stop. They wait for the comparison, and give way to the facts where those differ. */
-export function Conclusion({ children, onAfresh }: WayBack & { readonly children: ReactNode }): ReactNode {
+export function Conclusion({ children, meanwhile, onAfresh }: ConclusionProps): ReactNode {
   const { ending } = useOffScript();
   const isAwaited = useAwaitsConclusion();
   const { question, say } = useLesson(stopOf) ?? {};
-  if (isAwaited) return null;
+  if (isAwaited) return meanwhile;
   if (ending.length === 0) return children;
   const right = question?.answers.find((answer) => answer.right);
   return (

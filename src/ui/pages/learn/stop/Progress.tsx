@@ -4,7 +4,7 @@ import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { unsolvedIn } from '../progress/solved.ts';
-import styles from './frame.module.css';
+import styles from './header.module.css';
 import { TEXT } from './text.ts';
 
 interface ProgressProps {

@@ -5,7 +5,7 @@ import { loadData } from '../../../kit/load-data.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
-import styles from './frame.module.css';
+import styles from './side.module.css';
 import { stillScriptsOf } from './stills.ts';
 import { TEXT } from './text.ts';
 import { STACKED } from './use-tools.ts';

@@ -130,14 +130,10 @@ export function TaskCard({
       </div>
       {isSkipped && <Said text={TEXT.skipped} />}
       {isSolved && (
-        <Conclusion onAfresh={onAfresh}>
+        <Conclusion onAfresh={onAfresh} meanwhile={<Success text={TEXT.wellDone} />}>
           {hasVerdict && prediction}
           {hasVerdict && <Said className={styles.say} text={stop.say} />}
-          {!hasVerdict && (
-            <div className={styles.success} data-tone="good">
-              <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />
-            </div>
-          )}
+          {!hasVerdict && <Success text={stop.say ?? homework?.ending ?? TEXT.wellDone} />}
         </Conclusion>
       )}
       <Actions
@@ -185,6 +181,14 @@ export function TaskCard({
         )}
       </Actions>
     </>
+  );
+}
+
+function Success({ text }: { readonly text: string }) {
+  return (
+    <div className={styles.success} data-tone="good">
+      <Icon name="check" /> <Said text={text} />
+    </div>
   );
 }
 

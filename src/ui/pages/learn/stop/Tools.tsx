@@ -19,7 +19,7 @@ import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback } from '../../../session/selectors.ts';
-import { describeCommand } from './commands.ts';
+import { Describe } from './Describe.tsx';
 import { TEXT } from './text.ts';
 import styles from './tools.module.css';
 import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
@@ -67,7 +67,7 @@ export function Files({ stop, tools: { file, setTab, mark: marked } }: Omit<Tool
 /** The terminal and the other panels, and the files unless they have a place of their own. */
 export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const session = useSession();
-  const { tab, setTab, run, element, mark: marked, isSplit, isDocked, turn } = tools;
+  const { tab, setTab, element, mark: marked, isSplit, isDocked, turn } = tools;
   const { goal } = stop;
   const files = isSplit ? [] : editedIn(stop);
   // Beside the tabs of several files, a phone has room for one icon.
@@ -86,22 +86,6 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
     if (element.current?.contains(document.activeElement)) (document.activeElement as HTMLElement).blur();
     tools.showResult();
   });
-  // A click in the picture asks kubectl, which shows the command along with the details.
-  useEffect(() =>
-    session.view.subscribe(({ selection }, before) => {
-      if (
-        selection === null ||
-        selection === before.selection ||
-        file !== undefined ||
-        terminalsStore(session).getState().shown?.waitsFor === 'editor' ||
-        tab === 'cause' ||
-        tab === 'yaml'
-      )
-        return;
-      if (selection.type === 'object') run(describeCommand(selection.key));
-      else if (goal) run('kubectl get all');
-    }),
-  );
   const wait = (ms: number): Promise<unknown> =>
     goal ? call(session, 'run', 'pass', session.playback.getState().frameNow + ms) : mark(session, ms);
   const panels = [
@@ -194,6 +178,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         </div>
         {tools.showsResult && <Result onOpen={() => setTab('terminal')} />}
       </Tabs>
+      <Describe tools={tools} isChallenge={goal !== undefined} />
     </div>
   );
 }

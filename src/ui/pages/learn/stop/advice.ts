@@ -16,6 +16,8 @@ export interface Advice {
   readonly error?: string;
   /** It answers a command, perhaps one that printed no error, and is outdated by the next one. */
   readonly isReply?: boolean;
+  /** It only says what the editor shows too. */
+  readonly isInEditor?: boolean;
 }
 
 /** Whether a hint tells good news, which must not stand above an error: a request gets through that the task asks for. */
@@ -83,7 +85,8 @@ export function adviceOn(
       (error && (slipOf(line, output, pods) ?? mistake));
     if (own) return { text: answer ?? own, error, isReply: true };
   }
-  if (edited !== undefined) return { text: drafts[edited]?.mistake ? TEXT.marked(edited) : TEXT.unapplied(edited) };
+  if (edited !== undefined)
+    return drafts[edited]?.mistake ? { text: TEXT.marked(edited) } : { text: TEXT.unapplied(edited), isInEditor: true };
   // The editor explains this mistake at its line, and the terminal has the error.
   if (error && applied && drafts[applied]?.mistake) return { text: TEXT.marked(applied) };
   const ofFile = error && applied && (answer ?? slipOf(line, output));
