@@ -43,8 +43,7 @@ files:
           targetPort: 8080
 stops:
   - name: Locked out
-    view: idea/entrances/Service/default/shop
-    choices: { arrangement: gates }
+    view: idea/cluster
     show: [workers, users, objects]
     objects: [used]
     edit: service.yaml

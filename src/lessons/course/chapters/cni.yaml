@@ -138,8 +138,9 @@ stops:
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
 
   - name: A node without its plugin
-    view: idea/cluster
-    show: [workers, workloads, cni, addresses, status]
+    view: map
+    choices: { layers: 'components' }
+    show: [workers, cni, addresses]
     objects: [Deployment/shop, Service/shop]
     prepare:
       - users: stop
@@ -156,6 +157,7 @@ stops:
     say: A new pod gets no address there, so its container cannot start. The node reports NotReady, as in a new cluster that has no plugin yet.
 
   - name: Inside the node
+    choices: { layers: 'components' }
     speed: 2
     assumes: { intro: [nodes], say: [nodes] }
     intro: Repair the node, and look at what the plugin builds for each pod.
