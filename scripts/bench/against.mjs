@@ -6,7 +6,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -83,8 +83,8 @@ function checkOut(commit) {
   execFileSync('git', ['archive', '--output', archive, commit, 'src'], { cwd: root });
   execFileSync('tar', ['-xf', archive, '-C', tree]);
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction');
-  for (const script of [ROW_SCRIPT, 'scripts/bench/apps.ts', 'scripts/bench/experiments.ts'])
-    cpSync(join(root, script), join(tree, script));
+  const scripts = dirname(ROW_SCRIPT);
+  cpSync(join(root, scripts), join(tree, scripts), { recursive: true });
   return tree;
 }
 
