@@ -19,7 +19,7 @@ import { quickSpreads } from './scripts/run/quick-spreads.mjs';
 import { quickJS } from './scripts/run/quickjs.mjs';
 import { LESS_BACKGROUND_WORK } from './scripts/run/v8-flags.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
-import { resultsOf, unitTests } from './scripts/test/suites.ts';
+import { resultsOf, unitTags, unitTests } from './scripts/test/suites.ts';
 import { lessonFiles } from './scripts/texts/lesson-files.ts';
 
 /**
@@ -136,6 +136,7 @@ export default defineConfig(({ command }) => ({
     // Where Vitest loads the engine itself, QuickJS has to pass through its plugin.
     server: { deps: { inline: [/quickjs/] } },
     maxWorkers: '100%',
+    tags: unitTags(),
     sequence: { sequencer: LongestFirst },
     outputFile: { json: resultsOf('unit') },
     // Loading the engine anew for each file would take longer than most tests.

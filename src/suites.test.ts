@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { browserFilter, browserTests, CI, isListed, LONG, LONGEST, SUITES, unitTests } from '../scripts/test/suites.ts';
+import { testsCovering } from '../scripts/test/covering.ts';
+import { browserFilter, browserTests, SUITES, unitTests } from '../scripts/test/suites.ts';
 
 const ROOT = new URL('../', import.meta.url);
 
@@ -28,29 +29,62 @@ it.each([
   ['a feature', 'ci'],
   ['a variant @long', 'long'],
 ])('the browser test "%s" runs only in the suite %s', (title, suite) => {
-  const runsIn = SUITES.filter((one) => {
+  const runsIn = ['short', 'ci', 'long'].filter((one) => {
     const { grep, grepInvert } = browserFilter(one);
     return (grep?.test(title) ?? true) && !grepInvert?.test(title);
   });
   expect(runsIn).toEqual([suite]);
 });
 
-it('CI runs every test of a released format, and the comparison with the real kernel', () => {
-  const inCI = [...unitTests('short'), ...unitTests('ci')];
-  const readsSample = (file: string) =>
-    /released\/testdata\/(?!load-runs|lessons)/.test(readFileSync(new URL(file, ROOT), 'utf8'));
-  const needed = unitTests('').filter((file) => /\/released[^/]*$|real-network/.test(file) || readsSample(file));
-  expect(needed.filter((file) => !inCI.includes(file))).toEqual([]);
-  const released = browserTests().filter((file) => file.includes('released'));
-  expect(released.filter((file) => readFileSync(new URL(file, ROOT), 'utf8').includes('@long'))).toEqual([]);
+it('CI runs every file of unit tests', () => {
+  expect([...unitTests('short'), ...unitTests('ci')].sort()).toEqual(unitTests('').sort());
 });
 
-it('the lists name only tests that exist', () => {
-  expect([...CI, ...LONG, ...LONGEST].filter((entry) => !TESTS.some((file) => isListed(file, entry)))).toEqual([]);
+it('CI runs a test of every file of browser tests', () => {
+  const { stdout } = spawnSync(process.execPath, ['node_modules/playwright/cli.js', 'test', '--list', '--reporter=list'], {
+    cwd: ROOT,
+    env: { ...process.env, SUITE: 'changed' },
+    encoding: 'utf8',
+  });
+  expect(browserTests().filter((file) => !stdout.includes(` ${basename(file)}:`))).toEqual([]);
+});
+
+it('CI shortens no test of a released format', () => {
+  const sourceOf = (file: string) => readFileSync(new URL(file, ROOT), 'utf8');
+  const released = [...unitTests(''), ...browserTests()].filter(
+    (file) => /\/released[^/]*$/.test(file) || /released\/testdata\/(?!load-runs|lessons)/.test(sourceOf(file)),
+  );
+  expect(released.length).toBeGreaterThan(10);
+  const shortened = unitTests('long');
+  expect(released.filter((file) => shortened.includes(file) || sourceOf(file).includes('@long'))).toEqual([]);
 });
 
 it('a misspelt suite is refused', () => {
-  expect(() => unitTests('lnog')).toThrow('use "short", "ci" or "long"');
+  expect(() => unitTests('lnog')).toThrow('use one of short, ci, long');
+});
+
+describe('the tests that cover a change', () => {
+  const sources = new Map([
+    ['src/low/sum.ts', ''],
+    ['src/low/sum.test.ts', "import { sum } from './sum.ts';"],
+    ['src/low/other.test.ts', ''],
+    ['src/high/total.ts', "export const sum = () => import('../low/sum.ts');"],
+    ['src/high/total.test.ts', "import { total } from './total.ts';"],
+    ['src/high/typed.test.ts', "import type {\n  Sum,\n} from '../low/sum.ts';"],
+    ['src/high/lessons.ts', "import.meta.glob('../course/*/*.yaml');"],
+    ['src/high/lessons.test.ts', "import './lessons.ts';"],
+    ['e2e/lesson.spec.ts', "readFileSync('src/course/basics/pod.yaml');"],
+  ]);
+
+  it.each([
+    ['src/low/sum.ts', ['src/low/sum.test.ts'], ['src/high/total.test.ts']],
+    ['src/low/other.test.ts', ['src/low/other.test.ts'], []],
+    ['src/course/basics/pod.yaml', ['e2e/lesson.spec.ts'], ['src/high/lessons.test.ts']],
+    ['src/course/basics/job.yaml', [], ['src/high/lessons.test.ts']],
+    ['src/low/deleted.test.ts', [], []],
+  ])('%s is covered by %j, and from further away by %j', (file, near, far) => {
+    expect(testsCovering([file], sources)).toEqual({ near, far });
+  });
 });
 
 describe('the total of a CI run', () => {
@@ -82,6 +116,13 @@ describe('the total of a CI run', () => {
 
   it('counts a failed test once, and not the stages that it kept from running', () => {
     expect(sum(1, { 'unit-short': unit('passed', 'failed') })).toEqual([1, '0 skipped', '1 passed, 1 failed']);
+  });
+
+  it('does not count what is left to the long suite, but fails for a file that leaves everything to it', () => {
+    const long = { status: 'skipped', tags: ['slow', 'long'] };
+    const file = (...assertionResults: object[]) => ({ testResults: [{ name: 'src/b.test.ts', assertionResults }] });
+    expect(sum(0, { ...all, 'unit-ci': file({ status: 'passed' }, long) })).toEqual([0, '3 skipped', '6 passed, 0 failed']);
+    expect(sum(0, { ...all, 'unit-ci': file(long) })).toEqual([1, '3 skipped', '5 passed, 1 failed']);
   });
 
   it('fails for a stage without tests, and for a missing report', () => {

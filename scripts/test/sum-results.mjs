@@ -1,6 +1,7 @@
 // Adds up what the suites of `.ci/run` reported, names the skipped tests, and ends with the line `N passed, N failed`.
 // Its argument is the exit code of those suites. One that no failed test explains (types, formatting, the build, a
-// download over its budget) counts as a failure, and so does a missing report of a run that claims to have passed.
+// download over its budget) counts as a failure, and so does a missing report of a run that claims to have passed,
+// or a file that leaves all of its tests to the long suite.
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
@@ -33,17 +34,23 @@ process.exitCode = total.failed > 0 ? 1 : 0;
 
 function countUnitTests({ testResults }) {
   const tests = testResults.flatMap(({ name, assertionResults }) =>
-    assertionResults.map(({ status }) => ({ file: basename(name), status })),
+    assertionResults.filter((test) => !isLong(test)).map(({ status }) => ({ file: basename(name), status })),
   );
+  const leftOut = testResults.filter(({ assertionResults: all }) => all.length > 0 && all.every(isLong));
+  for (const { name } of leftOut) console.log(`CI runs none of ${name}: take the tag "long" off one of its tests.`);
   // A file that cannot be loaded has no tests to fail.
   const broken = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
   );
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
-    failed: tests.filter(({ status }) => status === 'failed').length + broken.length,
+    failed: tests.filter(({ status }) => status === 'failed').length + broken.length + leftOut.length,
     skippedIn: tests.filter(({ status }) => status !== 'passed' && status !== 'failed').map(({ file }) => file),
   };
+}
+
+function isLong({ tags = [] }) {
+  return tags.includes('long');
 }
 
 function countBrowserTests({ stats, errors, suites }) {

@@ -1,6 +1,7 @@
 /**
  * How much a sweep or a random test does. `npm test` and `.ci/run` take a sample with a fixed seed, so that they give
  * the same answer every time. `npm run test:long` does all of it, and takes another seed from the variable SEED.
+ * A single test that is too slow for CI has the option `{ tags: 'long' }` instead.
  */
 
 export const IS_LONG: boolean = process.env.SUITE === 'long';
@@ -8,9 +9,11 @@ export const IS_LONG: boolean = process.env.SUITE === 'long';
 export const SEED: number = Number(process.env.SEED ?? 1);
 if (!Number.isInteger(SEED)) throw new Error(`SEED is "${process.env.SEED}", but it has to be a whole number.`);
 
-/** Chooses by the suite that is running. A file that calls this runs in `npm run test:long` too. */
+/** Chooses by the suite that is running, usually a number of seeds. A file that is run by hand takes CI's choice. */
 export const bySuite = <Choice>({ ci, long }: { ci: Choice; long: Choice }): Choice => (IS_LONG ? long : ci);
 
-/** For a costly sweep. All of its cases run in `npm run test:long`, and when its file is run by hand. */
-export const everyThirdInCi = <Case>(cases: readonly Case[]): Case[] =>
-  cases.filter((_, index) => process.env.SUITE !== 'ci' || index % 3 === 0);
+/** CI takes `count` of the cases, evenly spread from the first. The long suite takes all, and so does a run by hand. */
+export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
+  if (IS_LONG || !process.env.SUITE || cases.length <= count) return [...cases];
+  return Array.from({ length: count }, (_, index) => cases[Math.floor((index * cases.length) / count)] as Case);
+}
