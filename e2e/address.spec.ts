@@ -2,9 +2,7 @@ import { expect, test } from '@playwright/test';
 import { apiServer, button, node } from './locators.ts';
 import { like, say } from './words.ts';
 
-test('an address that asks for the impossible is answered in words, until they are closed', { tag: '@long' }, async ({
-  page,
-}) => {
+test('an address that asks for the impossible is answered in words, until they are closed', async ({ page }) => {
   await page.goto('index.html?workers=1001&seed=abc&paused');
   const allowed = say('address.whole', { least: 0, most: 1000 });
   const notice = page.getByRole('status').filter({ hasText: like('address.notUsed') });

@@ -38,21 +38,17 @@ test(
   },
 );
 
-test(
-  'a cluster of minikube begins as a new one, and leaves nothing behind',
-  { tag: '@long' },
-  async ({ page }, info) => {
-    await page.goto('index.html?seed=1');
-    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
-    await run(page, 'minikube start', 'Done!');
-    await page.screenshot({ path: info.outputPath('started.png') });
-    await expect(page.getByText(like('cluster/steps.nodes-back.title', { count: 1 }))).toBeHidden();
-    await run(page, 'minikube delete', 'Removed all traces');
-    await expect(node(page, 'minikube')).toBeHidden();
-    await page.screenshot({ path: info.outputPath('deleted.png') });
-    await expect(page.getByText(say('map.plane.hosted'))).toBeHidden();
-  },
-);
+test('a cluster of minikube begins as a new one, and leaves nothing behind', async ({ page }, info) => {
+  await page.goto('index.html?seed=1');
+  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await run(page, 'minikube start', 'Done!');
+  await page.screenshot({ path: info.outputPath('started.png') });
+  await expect(page.getByText(like('cluster/steps.nodes-back.title', { count: 1 }))).toBeHidden();
+  await run(page, 'minikube delete', 'Removed all traces');
+  await expect(node(page, 'minikube')).toBeHidden();
+  await page.screenshot({ path: info.outputPath('deleted.png') });
+  await expect(page.getByText(say('map.plane.hosted'))).toBeHidden();
+});
 
 test(
   'in a run from a link, a chart repository is fetched only after asking',

@@ -22,9 +22,9 @@ spec:
 {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 3306}]}}
 `;
 
-test('the Apps view shows why an app does not start, and keeps the selection when the view changes', {
-  tag: '@long',
-}, async ({ page }) => {
+test('the Apps view shows why an app does not start, and keeps the selection when the view changes', async ({
+  page,
+}) => {
   await page.goto('index.html?seed=1&paused');
   await togglePanel(page, 'yaml');
   await applyAndAdvance(page, BLOG, 30);

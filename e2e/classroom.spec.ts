@@ -27,7 +27,7 @@ const pod = (page: Pick<Page, 'locator'>) => page.locator('[data-part="Pod/defau
 
 for (const view of ['machines', 'idea/cluster'])
   test(`a lesson on the wall (${view}), its notes in a second window, and a student who follows and answers`, {
-    tag: '@long',
+    tag: view === 'machines' ? [] : '@long',
   }, async ({ page: wall, context, own }) => {
     await asReturning(wall);
     await wall.goto(own.url);

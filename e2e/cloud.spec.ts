@@ -29,7 +29,7 @@ test('a Service gets a public address, users come in by it, and the rules count 
   await expect(page.getByText(like('rules.same'))).toBeVisible();
 });
 
-test('a pending address leads to the answer of the cloud', { tag: '@long' }, async ({ page }) => {
+test('a pending address leads to the answer of the cloud', async ({ page }) => {
   const select = (part: string) => page.locator(`[data-part="${part}"]`).press('Enter');
   await page.goto('index.html?profile=cloud&seed=1&paused');
   await select('cloud@cloud');

@@ -62,7 +62,7 @@ test('a dump opens as its cluster, which outlives a reload and is shared only af
   await declineToShare(page, say('commands.copy-embed'));
 });
 
-test('a copy can be drained and lose a zone on the map', { tag: '@long' }, async ({ page }) => {
+test('a copy can be drained and lose a zone on the map', async ({ page }) => {
   await chooseDump(page, [...[0, 1, 2, 4].map((one) => node(one)), ...deployment({ name: 'web', on: [0, 1] })]);
   await openCopy(page);
   await expect(drawn(page, 'web-7d4b9c-p0')).toBeVisible();

@@ -3,7 +3,7 @@ import { typeAndAdvance } from './acts.ts';
 import { apiServer, button, node } from './locators.ts';
 import { pattern, say } from './words.ts';
 
-test('inside the control plane, the picture says why a request was forbidden', { tag: '@long' }, async ({ page }) => {
+test('inside the control plane, the picture says why a request was forbidden', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
   await apiServer(page).dblclick({ position: { x: 20, y: 12 } });
   const stage = page.locator('.react-flow');

@@ -6,9 +6,7 @@ import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-test('the first pod fills its outline, and the next stop shows it from close up', { tag: '@long' }, async ({
-  page,
-}) => {
+test('the first pod fills its outline, and the next stop shows it from close up', async ({ page }) => {
   const outline = page.locator('[data-id="target/Pod/default/shop"]');
   const stage = page.locator('[data-view]');
   await page.goto('learn/first-pod.html#1');

@@ -53,9 +53,7 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   await expect(drill).toBeHidden();
 });
 
-test('a drill runs on three small nodes in one click, and a finding is marked on the map', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a drill runs on three small nodes in one click, and a finding is marked on the map', async ({ page }) => {
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
   await page.goto('index.html');
   await deployWeb(page);

@@ -87,9 +87,7 @@ test('a story is recorded as a video and a GIF, and the cluster stays where it w
   await expect(playhead).toHaveAttribute('aria-valuetext', before ?? '');
 });
 
-test('a handout has a picture for each stop, and can keep its answers for the end', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a handout has a picture for each stop, and can keep its answers for the end', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('learn/scheduler.html');
   await page.getByRole('link', { name: say('learn.handout') }).click();

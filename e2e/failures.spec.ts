@@ -85,7 +85,7 @@ test('after a new deployment the page offers a reload, which brings the run back
   host.close();
 });
 
-test('a part that throws says so in its own place, and works after a retry', { tag: '@long' }, async ({ page }) => {
+test('a part that throws says so in its own place, and works after a retry', async ({ page }) => {
   await page.addInitScript(breakResizeObserver);
   await page.goto('index.html?seed=1');
   await deployWeb(page);

@@ -40,7 +40,7 @@ async function chooseByKeyboard(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a node is cut off from the diagram by keyboard, and connected again', { tag: '@long' }, async ({ page }) => {
+test('a node is cut off from the diagram by keyboard, and connected again', async ({ page }) => {
   await node(page, 'kind-worker2', 'Ready').focus();
   await page.keyboard.press('b');
   await chooseByKeyboard(page, say('commands.cut-off'));

@@ -29,7 +29,7 @@ test.afterAll(() => {
   docs.close();
 });
 
-test("a figure keeps its own styles, and shows the cluster's answer as text", { tag: '@long' }, async ({ page }) => {
+test("a figure keeps its own styles, and shows the cluster's answer as text", async ({ page }) => {
   await page.goto(`${docs.url}echo.html`);
   await button(page, 'Print').click(SLOW);
   const printed = page.locator('text').getByText(MARKUP, { exact: true });

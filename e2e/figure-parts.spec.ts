@@ -4,9 +4,7 @@ import { STRICT, someHost } from './some-host.ts';
 /** It needs a picture, the terminal, and a controller that is missed only in the middle of the run. */
 const FIGURE = 'view: idea/jobs\nprepare: kubectl create job once --image=busybox:1.37 -- sleep 600';
 
-test('a figure loads its parts from another origin where a policy forbids workers', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a figure loads its parts from another origin where a policy forbids workers', async ({ page }) => {
   const orrery = await someHost('/orrery/', { headers: STRICT });
   const docs = await someHost('/', {
     headers: { 'content-security-policy': `script-src ${orrery.url}; worker-src 'none'` },

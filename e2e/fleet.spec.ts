@@ -127,7 +127,7 @@ test('a slow double click opens the tile that was clicked first, although the de
   await expect(page.getByRole('listbox', { name: say('fleet.zone.tiles', { name: 'zone-c' }) })).toBeVisible();
 });
 
-test('a click on the tile of a folded node opens its column', { tag: '@long' }, async ({ page }) => {
+test('a click on the tile of a folded node opens its column', async ({ page }) => {
   await page.goto('index.html?paused&seed=1&workers=12');
   const folded = page.getByRole('listbox', { name: say('map.node.folded', { count: 9 }) });
   await expect(plug(page, 'kind-worker4')).toBeHidden();

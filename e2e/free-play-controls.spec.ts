@@ -9,26 +9,22 @@ import { like, say } from './words.ts';
 const playButton = (page: Page, does: 'play' | 'pause'): Locator =>
   page.getByRole('group', { name: say('app.time') }).getByRole('button', { name: say(`app.${does}`), exact: true });
 
-test(
-  'a pause outlasts a deployment and a command, and a double click pulls no plug',
-  { tag: '@long' },
-  async ({ page }, info) => {
-    await openCluster(page);
-    await button(page, say('free-play.deploy')).click();
-    await skipToResult(page);
-    await expect(webService(page)).toBeVisible();
-    const plug = button(lowerBar(page), like('free-play.suggest.powerOff'));
-    await plug.dispatchEvent('click', { detail: 2 });
-    await page.keyboard.press('`');
-    await typeLine(page, 'kubectl scale deployment web --replicas=4');
-    await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
-    await expect(playButton(page, 'play')).toBeVisible();
-    await page.screenshot({ path: info.outputPath('paused.png') });
-    await expect(button(page, say('health.repair'))).toBeHidden();
-    await button(page, say('terminal.play')).click();
-    await expect(playButton(page, 'pause')).toBeVisible();
-  },
-);
+test('a pause outlasts a deployment and a command, and a double click pulls no plug', async ({ page }, info) => {
+  await openCluster(page);
+  await button(page, say('free-play.deploy')).click();
+  await skipToResult(page);
+  await expect(webService(page)).toBeVisible();
+  const plug = button(lowerBar(page), like('free-play.suggest.powerOff'));
+  await plug.dispatchEvent('click', { detail: 2 });
+  await page.keyboard.press('`');
+  await typeLine(page, 'kubectl scale deployment web --replicas=4');
+  await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
+  await expect(playButton(page, 'play')).toBeVisible();
+  await page.screenshot({ path: info.outputPath('paused.png') });
+  await expect(button(page, say('health.repair'))).toBeHidden();
+  await button(page, say('terminal.play')).click();
+  await expect(playButton(page, 'pause')).toBeVisible();
+});
 
 test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?lesson=kubectl');

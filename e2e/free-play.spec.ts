@@ -66,9 +66,7 @@ test('three connected tiers with users take twelve clicks and drags, and Ctrl-Z 
   await expect(service(page, 'web', 3)).toBeVisible();
 });
 
-test('a broken version is named at rest and repaired, and the map keeps its room', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a broken version is named at rest and repaired, and the map keeps its room', async ({ page }) => {
   await openShop(page);
   await ready(page, 'shop', 3).click();
   await expect(details(page)).toBeHidden();

@@ -8,9 +8,7 @@ import { like, say } from './words.ts';
 
 const CANARY = readFileSync(new URL('../src/examples/gateway.yaml', import.meta.url), 'utf8');
 
-test('one command installs Gateway API, and the Apps view shows a canary at work', { tag: '@long' }, async ({
-  page,
-}) => {
+test('one command installs Gateway API, and the Apps view shows a canary at work', async ({ page }) => {
   await page.goto('index.html?seed=1&paused&view=apps');
   await button(page, say('app.tabs.terminal')).first().click();
   await typeAndAdvance(page, 'kubectl apply -f examples/install/gateway-api.yaml', 60);

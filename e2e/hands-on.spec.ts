@@ -187,9 +187,9 @@ test('tasks also work in the full page', { tag: '@long' }, async ({ page }) => {
   ).toHaveCount(1);
 });
 
-test('the terminal has the keyboard for a typed task, and neither wraps a table nor hides an event', {
-  tag: '@long',
-}, async ({ page }) => {
+test('the terminal has the keyboard for a typed task, and neither wraps a table nor hides an event', async ({
+  page,
+}) => {
   await page.goto('learn/first-pod.html#2');
   await expect(prompt(page)).toBeFocused({ timeout: 90_000 });
   const rows = page.locator('.xterm-rows > div');

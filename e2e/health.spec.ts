@@ -5,7 +5,7 @@ import { button, node } from './locators.ts';
 import { advance } from './time.ts';
 import { say } from './words.ts';
 
-test('what works now is quiet, opens by keyboard, and says what has stopped', { tag: '@long' }, async ({ page }) => {
+test('what works now is quiet, opens by keyboard, and says what has stopped', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
   const summary = button(page, say('health.allWell'));
   await summary.focus();

@@ -5,7 +5,7 @@ import { untilDrawn } from './drawn.ts';
 import { button, node, object, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
-test('inside a node and a pod, the pictures explain the rules and a crash loop', { tag: '@long' }, async ({ page }) => {
+test('inside a node and a pod, the pictures explain the rules and a crash loop', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
   await button(page, pattern`^${say('scene.you.kubectl')}`).click();
   await typeAndAdvance(

@@ -57,7 +57,7 @@ for (const [colorScheme, width, height] of [
   });
 }
 
-test('axe finds nothing in the dialogs', { tag: '@long' }, async ({ page }) => {
+test('axe finds nothing in the dialogs', async ({ page }) => {
   await openCluster(page);
   for (const key of ['n', 'b', '?', '/']) {
     await page.keyboard.press(key);

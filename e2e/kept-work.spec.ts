@@ -93,7 +93,7 @@ test('a solved challenge is saved with its moves', { tag: '@long' }, async ({ pa
   }
 });
 
-test('Learn opens a lesson file in UTF-16, and has it after a reload', { tag: '@long' }, async ({ page }) => {
+test('Learn opens a lesson file in UTF-16, and has it after a reload', async ({ page }) => {
   const open = async (buffer: Buffer): Promise<void> => {
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),

@@ -77,59 +77,63 @@ async function prevent(page: Page, { button: trigger = '', outage }: Stop): Prom
 
 for (const path of lessonPaths().filter((one) => WANTED.test(one) && /course\/(?!scenarios|lectures)\w+\//.test(one))) {
   const name = basename(path, '.yaml');
-  test(`${name} is finished by keyboard alone`, { tag: '@long' }, async ({ page }, info) => {
-    test.slow();
-    const lesson = lessonAt(path);
-    const { stops, files = {} } = filled(lesson, variablesOf(lesson, SEED));
-    await page.goto(`learn/${name}.html?seed=${SEED}#1`);
-    for (const [i, stop] of stops.entries()) {
-      const { tasks, goal, exam } = stop;
-      const keepPicture = async (): Promise<void> => {
-        // Outlines are loaded on first use.
-        if (stop.question?.evidence?.look) await expect(page.locator('[data-outlined]').first()).toBeAttached();
-        await page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
-      };
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(stop.name, { timeout: 90_000 });
-      await expect(page.getByText(PREPARING)).toHaveCount(0, {
-        timeout: 120_000,
-      });
-      if (exam !== undefined) {
-        await typeSteps(page, exam.tasks[0]?.solution ?? [], files);
-        await advance(page, 3);
-        await press(page, say('exam.end'));
-        await press(page, say('exam.endNow'));
-        await expect(page.getByRole('heading', { name: like('exam.failed', { percent: /[1-9]\d*/ }) })).toBeVisible({
-          timeout: 90_000,
+  test(
+    `${name} is finished by keyboard alone`,
+    { tag: name === 'wrong-port' ? [] : '@long' },
+    async ({ page }, info) => {
+      test.slow();
+      const lesson = lessonAt(path);
+      const { stops, files = {} } = filled(lesson, variablesOf(lesson, SEED));
+      await page.goto(`learn/${name}.html?seed=${SEED}#1`);
+      for (const [i, stop] of stops.entries()) {
+        const { tasks, goal, exam } = stop;
+        const keepPicture = async (): Promise<void> => {
+          // Outlines are loaded on first use.
+          if (stop.question?.evidence?.look) await expect(page.locator('[data-outlined]').first()).toBeAttached();
+          await page.screenshot({ path: info.outputPath(`${name}-${i + 1}.png`) });
+        };
+        await expect(page.getByRole('heading', { level: 1 })).toHaveText(stop.name, { timeout: 90_000 });
+        await expect(page.getByText(PREPARING)).toHaveCount(0, {
+          timeout: 120_000,
         });
-        return keepPicture();
+        if (exam !== undefined) {
+          await typeSteps(page, exam.tasks[0]?.solution ?? [], files);
+          await advance(page, 3);
+          await press(page, say('exam.end'));
+          await press(page, say('exam.endNow'));
+          await expect(page.getByRole('heading', { name: like('exam.failed', { percent: /[1-9]\d*/ }) })).toBeVisible({
+            timeout: 90_000,
+          });
+          return keepPicture();
+        }
+        if (stop.outage !== undefined) return prevent(page, stop).then(keepPicture);
+        if (goal !== undefined) {
+          await typeSteps(page, goal.solution, files);
+          await waitUntil(page, () =>
+            page
+              .getByRole('heading', { name: pattern`${like('lesson.goal.met')}|${like('lesson.goal.copied')}` })
+              .isVisible(),
+          );
+          await press(page, say('lesson.cause.show'));
+          await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
+          return keepPicture();
+        }
+        if (tasks !== undefined) await predict(page, stop);
+        for (const [k, { solution }] of tasks?.entries() ?? []) {
+          // Only the running lesson knows the names that a stop's `let` stands for.
+          const hasName = stops
+            .flatMap((one) => Object.keys(one.let ?? {}))
+            .some((one) => JSON.stringify(solution).includes(`$${one}`));
+          if (solution.every(isTypable) && !hasName) await typeSteps(page, solution, files);
+          else await haveItDone(page);
+          await untilTaskIsDone(page, k);
+        }
+        if (tasks === undefined) await watch(page, stop);
+        await keepPicture();
+        await tabTo(page, button(page, ONWARD));
+        await page.keyboard.press('Enter');
       }
-      if (stop.outage !== undefined) return prevent(page, stop).then(keepPicture);
-      if (goal !== undefined) {
-        await typeSteps(page, goal.solution, files);
-        await waitUntil(page, () =>
-          page
-            .getByRole('heading', { name: pattern`${like('lesson.goal.met')}|${like('lesson.goal.copied')}` })
-            .isVisible(),
-        );
-        await press(page, say('lesson.cause.show'));
-        await expect(page.locator('samp[data-marked=true]').last()).toBeVisible();
-        return keepPicture();
-      }
-      if (tasks !== undefined) await predict(page, stop);
-      for (const [k, { solution }] of tasks?.entries() ?? []) {
-        // Only the running lesson knows the names that a stop's `let` stands for.
-        const hasName = stops
-          .flatMap((one) => Object.keys(one.let ?? {}))
-          .some((one) => JSON.stringify(solution).includes(`$${one}`));
-        if (solution.every(isTypable) && !hasName) await typeSteps(page, solution, files);
-        else await haveItDone(page);
-        await untilTaskIsDone(page, k);
-      }
-      if (tasks === undefined) await watch(page, stop);
-      await keepPicture();
-      await tabTo(page, button(page, ONWARD));
-      await page.keyboard.press('Enter');
-    }
-    await expect(page.getByRole('heading', { name: say('learn.end.title', { title: lesson.title }) })).toBeVisible();
-  });
+      await expect(page.getByRole('heading', { name: say('learn.end.title', { title: lesson.title }) })).toBeVisible();
+    },
+  );
 }

@@ -29,7 +29,7 @@ test('a challenge keeps its divider when a wide table is printed, and has no sma
   expect(await textBelow(page, 15)).toEqual([]);
 });
 
-test('Continue opens only with the conclusion of its stop', { tag: '@long' }, async ({ page }) => {
+test('Continue opens only with the conclusion of its stop', async ({ page }) => {
   const conclusion = stopAt(builtIn('deployments'), 1).say;
   await page.goto('learn/deployments.html#1');
   const apply = button(page, pattern`^${say('tasks.file.apply')}`);

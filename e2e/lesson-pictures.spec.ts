@@ -21,7 +21,7 @@ async function dragLeftTo(page: Page, handle: Locator, value: RegExp): Promise<v
   await page.mouse.up();
 }
 
-test('a task is done by dragging in the picture, after a try that falls short', { tag: '@long' }, async ({ page }) => {
+test('a task is done by dragging in the picture, after a try that falls short', async ({ page }) => {
   await page.goto('learn/resources.html#2');
   const handle = picture(page).getByRole('slider');
   await expect(picture(page).locator('[data-ringed]')).toHaveCount(1);

@@ -53,7 +53,7 @@ test("markup for a name is refused in the API server's words, and the text stays
   expect(dialogs).toEqual([]);
 });
 
-test('one bad object does not stop the good one before it', { tag: '@long' }, async ({ page }) => {
+test('one bad object does not stop the good one before it', async ({ page }) => {
   await open(page);
   await applyAndAdvance(page, `${POD}---\n${POD.replace('name: web', 'name: Web')}`, 5);
   await expect(result(page).getByText(say('editor.summary', { done: 1, failed: 1 }))).toBeVisible();

@@ -90,7 +90,7 @@ test('an operator is written in the page, which shows its log and its mistakes a
   );
 });
 
-test('an operator runs in the single file', { tag: '@long' }, async ({ page, context }) => {
+test('an operator runs in the single file', async ({ page, context }) => {
   test.slow();
   await context.setOffline(true);
   await page.goto(`${pathToFileURL(resolve('dist/orrery.html')).href}?seed=1&speed=1&paused&view=apps`);

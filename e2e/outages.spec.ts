@@ -11,9 +11,7 @@ const { button: trigger, outage } = stopAt(LESSON, 1);
 const chartOf = (place: number, percent: number | RegExp): RegExp =>
   pattern`^${like('ideas/chart.spokenRun', { name: say('ideas/chart.run', { place }), percent })}`;
 
-test('the reader causes an outage, and compares it with a fix that fails and one that works', { tag: '@long' }, async ({
-  page,
-}) => {
+test('the reader causes an outage, and compares it with a fix that fails and one that works', async ({ page }) => {
   test.setTimeout(180_000);
   const links = page.getByRole('list', { name: say('outage.chain') }).getByRole('listitem');
   const pull = async (): Promise<void> => {

@@ -57,7 +57,7 @@ test('the CEL rules of a custom resource work without the terminal', { tag: '@lo
   expect(scripts).not.toContain('terminal');
 });
 
-test('a Pod Security Standard is enforced without the terminal', { tag: '@long' }, async ({ page }) => {
+test('a Pod Security Standard is enforced without the terminal', async ({ page }) => {
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
   const spec = { containers: [{ name: 'main', image: 'nginx' }] };
   const scripts = await apply(page, [

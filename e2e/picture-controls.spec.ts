@@ -46,13 +46,9 @@ async function make(page: Page, { id, nth, value, stop }: Move): Promise<void> {
 // A lecture has no page in Learn.
 const PATHS = lessonPaths().filter((one) => WANTED.test(one) && !one.includes('/lectures/'));
 
-/** A line for each lesson. The script runs only once, because starting it takes longer than most searches. */
-let printed: readonly string[] | undefined;
-
 function movesIn(path: string): StopMoves[] {
-  const script = ['scripts/run/run-ts.mjs', 'scripts/test/picture-moves.ts', ...PATHS];
-  printed ??= execFileSync(process.execPath, script, { encoding: 'utf8' }).split('\n');
-  return JSON.parse(printed[PATHS.indexOf(path)] as string);
+  const script = ['scripts/run/run-ts.mjs', 'scripts/test/picture-moves.ts', path];
+  return JSON.parse(execFileSync(process.execPath, script, { encoding: 'utf8' }));
 }
 
 for (const path of PATHS) {
@@ -60,7 +56,7 @@ for (const path of PATHS) {
   const lesson = lessonAt(path);
   const { stops } = filled(lesson, variablesOf(lesson, SEED));
   if (!stops.some(({ touch, tasks }) => touch && tasks)) continue;
-  test(`the pictures of ${name} do its tasks`, { tag: '@long' }, async ({ page }) => {
+  test(`the pictures of ${name} do its tasks`, { tag: name === 'secrets' ? [] : '@long' }, async ({ page }) => {
     test.setTimeout(10 * 60_000);
     for (const { stop: index, tasks } of movesIn(path).filter(({ tasks }) => tasks.some(Array.isArray)))
       await test.step(`stop ${index + 1}`, async () => {

@@ -50,9 +50,7 @@ test('an attempt keeps its seed across a reload, shows its cause when it is solv
   await expect(commandLine(page)).toBeVisible();
 });
 
-test('an exam keeps its clock and its flags across a reload, and is marked when the time is up', {
-  tag: '@long',
-}, async ({ page }) => {
+test('an exam keeps its clock and its flags across a reload, and is marked when the time is up', async ({ page }) => {
   await page.goto('learn/ckad-practice.html?seed=1#1');
   // The terminal takes the focus for a moment when it opens.
   await expect(page.getByRole('log')).toContainText('alias k=kubectl', { timeout: 90_000 });

@@ -11,7 +11,10 @@ test.describe.configure({ mode: 'parallel' });
 test.use({ acceptDownloads: false, permissions: ['clipboard-read', 'clipboard-write'] });
 
 for (let seed = first; seed <= last; seed++)
-  test(`the page survives random use, seed ${seed}`, { tag: '@long' }, async ({ page, context }) => {
+  test(`the page survives random use, seed ${seed}`, { tag: seed === first ? [] : '@long' }, async ({
+    page,
+    context,
+  }) => {
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
     // React writes here what a boundary has caught, and the engine which of its components has thrown.

@@ -63,7 +63,7 @@ async function play({ where, text }: { readonly where: Where; readonly text: str
   });
 }
 
-test('the same run has the same digest in Node, in a worker and in the page', { tag: '@long' }, async ({ page }) => {
+test('the same run has the same digest in Node, in a worker and in the page', async ({ page }) => {
   const text = MANIFEST;
   const inNode = await play({ where: { module: new URL('../src/worker/open.ts', import.meta.url).href }, text });
   expect(inNode).toMatch(/^[0-9a-f]{8,}/);

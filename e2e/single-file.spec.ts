@@ -132,9 +132,7 @@ test('a teacher saves a file that opens with their lesson, and prints its handou
   expect(complaints).toEqual([]);
 });
 
-test('a page of the site that is opened as a file leads to the same page in the single file', { tag: '@long' }, async ({
-  page,
-}) => {
+test('a page of the site that is opened as a file leads to the same page in the single file', async ({ page }) => {
   await page.goto(`${pathToFileURL('dist/learn/etcd.html')}#1`);
   await page.getByRole('alert').getByRole('link', { name: 'orrery.html' }).click();
   await expect(apiServer(page, '')).toBeVisible();

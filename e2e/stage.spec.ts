@@ -96,7 +96,7 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await expect(users(page, say('scene.users.called', { whom: 'Service web' }))).toBeVisible();
 });
 
-test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, async ({ page }) => {
+test('things are grabbed: the scale buttons, a wire, a cut', async ({ page }) => {
   await deploy(page);
   await play(page);
   await webWith(page, 3).click();

@@ -72,9 +72,7 @@ test('a manifest that a second tab writes over is offered among the other drafts
   await expect(second.getByRole('menuitem')).toHaveText(['Pod second-tab']);
 });
 
-test('without any storage, a lesson and the editor work, and say what will be lost', { tag: '@long' }, async ({
-  page,
-}) => {
+test('without any storage, a lesson and the editor work, and say what will be lost', async ({ page }) => {
   await page.addInitScript(() => {
     const get = (): never => {
       throw new DOMException('Access is denied for this document.', 'SecurityError');

@@ -38,7 +38,7 @@ test('a new cluster runs 1.36, and another version is loaded once it is chosen',
   await expectVersion(page, 'v1.37.0');
 });
 
-test("the version in an address replaces a lesson's own", { tag: '@long' }, async ({ page }) => {
+test("the version in an address replaces a lesson's own", async ({ page }) => {
   await page.goto('index.html?lesson=idle&version=1.35');
   await expectVersion(page, 'v1.35.6');
 });

@@ -42,7 +42,7 @@ test('the editor explains a Compose file, its variables, and a pod that cannot c
   await expect(page).toHaveTitle(pattern`${builtIn('first-manifest').title}`);
 });
 
-test('the terminal coaches, until the next command', { tag: '@long' }, async ({ page }) => {
+test('the terminal coaches, until the next command', async ({ page }) => {
   await page
     .getByRole('tab', { name: say('app.tabs.terminal') })
     .or(button(page, TERMINAL))

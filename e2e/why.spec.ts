@@ -15,7 +15,7 @@ async function deployAndSelectPod(page: Page): Promise<void> {
   await readyPod(page, 'web-').first().click();
 }
 
-test('a pod tells why it is there, back to the act, and what it led to', { tag: '@long' }, async ({ page }) => {
+test('a pod tells why it is there, back to the act, and what it led to', async ({ page }) => {
   await deployAndSelectPod(page);
   const lines = why(page).getByRole('listitem');
   await expect(lines.first()).toContainText(like('cluster/facts.pod-ready', { pod: /web-\S+/ }));

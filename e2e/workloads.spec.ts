@@ -26,7 +26,7 @@ test('a StatefulSet shows its pods with their claims', { tag: '@long' }, async (
   await expect(page.getByRole('row', { name: /^db-2.*data-db-2/ })).toBeVisible();
 });
 
-test('a Job shows how far it is, and a CronJob is suspended', { tag: '@long' }, async ({ page }) => {
+test('a Job shows how far it is, and a CronJob is suspended', async ({ page }) => {
   await apply(page, examples('job', 'cronjob'), 180);
   await object(page, 'Job', 'render,', say('scene.summary.done', { actual: 5, desired: 5 })).click();
   await expect(page.getByText('0-4', { exact: true })).toBeVisible();

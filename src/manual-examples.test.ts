@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Runs the examples of the manual. A fenced block says in its info string how:
  *

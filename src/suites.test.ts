@@ -41,11 +41,15 @@ it('CI runs every file of unit tests', () => {
 });
 
 it('CI runs a test of every file of browser tests', () => {
-  const { stdout } = spawnSync(process.execPath, ['node_modules/playwright/cli.js', 'test', '--list', '--reporter=list'], {
-    cwd: ROOT,
-    env: { ...process.env, SUITE: 'changed' },
-    encoding: 'utf8',
-  });
+  const { stdout } = spawnSync(
+    process.execPath,
+    ['node_modules/playwright/cli.js', 'test', '--list', '--reporter=list'],
+    {
+      cwd: ROOT,
+      env: { ...process.env, SUITE: 'changed' },
+      encoding: 'utf8',
+    },
+  );
   expect(browserTests().filter((file) => !stdout.includes(` ${basename(file)}:`))).toEqual([]);
 });
 
@@ -121,7 +125,11 @@ describe('the total of a CI run', () => {
   it('does not count what is left to the long suite, but fails for a file that leaves everything to it', () => {
     const long = { status: 'skipped', tags: ['slow', 'long'] };
     const file = (...assertionResults: object[]) => ({ testResults: [{ name: 'src/b.test.ts', assertionResults }] });
-    expect(sum(0, { ...all, 'unit-ci': file({ status: 'passed' }, long) })).toEqual([0, '3 skipped', '6 passed, 0 failed']);
+    expect(sum(0, { ...all, 'unit-ci': file({ status: 'passed' }, long) })).toEqual([
+      0,
+      '3 skipped',
+      '6 passed, 0 failed',
+    ]);
     expect(sum(0, { ...all, 'unit-ci': file(long) })).toEqual([1, '3 skipped', '5 passed, 1 failed']);
   });
 

@@ -2,4 +2,4 @@
 import { movesOf } from '../../src/headless/picture-moves.ts';
 import { lessonAt } from '../texts/lesson-files.ts';
 
-for (const path of process.argv.slice(2)) console.log(JSON.stringify(await movesOf(lessonAt(path))));
+console.log(JSON.stringify(await movesOf(lessonAt(process.argv[2] ?? ''))));

@@ -22,7 +22,7 @@ export const unitTags = (suite = process.env.SUITE) => [
 export const hasTag = (file: string, tag: 'slow' | 'first'): boolean => sourceOf(file).includes(`@module-tag ${tag}\n`);
 
 /** The ways in which a file does less in CI than it could: see src/engine/testing/effort.ts. */
-const IS_SHORTENED = /\b(bySuite|sampleOf|playSeeds)[(<]|\bIS_LONG\b|\btags: 'long'|from 'fast-check'/;
+const IS_SHORTENED = /\b(bySuite|sampleInCi|playSeeds)[(<]|\bIS_LONG\b|\btags: 'long'|from 'fast-check'/;
 
 /** The files that Vitest runs. */
 export function unitTests(suite = process.env.SUITE): string[] {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** A command line that the page shows gets its names through `sh`, which quotes them. */
 import { expect, it } from 'vitest';
 import { isForTests, isIn, readSource, sourceFiles } from './test-imports.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Which way the imports of everything below the page may point: see ARCHITECTURE.md. */
 
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The folders of src/ are layers, and so are the pages: see ARCHITECTURE.md. */
 import { describe, expect, it } from 'vitest';
 import { isForTests, isIn, isTest, readSource, sourceFiles, targetsOf } from './test-imports.ts';

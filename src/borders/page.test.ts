@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Which way the page's imports may point: see ARCHITECTURE.md. */
 
 import { posix } from 'node:path';

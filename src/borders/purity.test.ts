@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { isForTests, isNode, readSource, sourceFiles, syntax } from './test-imports.ts';
 

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The kit is at the bottom of src/scene. The folders above it know nothing of each other, or of the pages. */
 import { expect, it } from 'vitest';
 import { type Import, isIn, readSource, sourceFiles, wrongImports } from './test-imports.ts';

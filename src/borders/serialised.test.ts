@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Behaviour follows from typed data. The result of `JSON.stringify` may be compared, stored or shown, but not searched. */
 import { expect, it } from 'vitest';
 import { isForTests, isNode, readSource, type SyntaxNode, sourceFiles, syntax } from './test-imports.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Only the review reads the sentences of today's lessons. */
 import { expect, it } from 'vitest';
 import { isForTests, isIn, readSource, sourceFiles, targetsOf } from './test-imports.ts';

@@ -1,5 +1,7 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
-import { bySuite, IS_LONG } from '../engine/testing/effort.ts';
+import { bySuite } from '../engine/testing/effort.ts';
 import { demosFor, TEXT } from '../lessons/course/architecture.ts';
 import { COURSE } from '../lessons/course/course.ts';
 import { ARCHITECTURE_PARTS, type ArchitecturePart, CHAPTERS } from '../model/architecture.ts';
@@ -143,7 +145,7 @@ describe('view: architecture', () => {
     expect(mistakes).toEqual([{ line: 2, what: expect.stringMatching(/demos do not come true in this cluster/) }]);
   });
 
-  test.runIf(IS_LONG)('its check warns only of names that nothing has', () => {
+  test('its check warns only of names that nothing has', { tags: 'long' }, () => {
     const text = 'hide: [shed, kube-proxy, rules]\nwords: { barn: x, heartbeats: pulses, Watch it work: Show }';
     const { mistakes, remarks } = checkFigure(figureOf(`view: architecture\n${text}`));
     expect(mistakes).toEqual([]);

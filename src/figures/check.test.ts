@@ -1,5 +1,8 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/build/gallery-page.ts';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import { loadAllViews } from '../headless/scene.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import type { Scene } from '../scene/kit/scene.ts';
@@ -47,17 +50,22 @@ it.each([
   expect(flowsIn(text)).toEqual(flows);
 });
 
-it.each([
-  [
-    'users: { from: Pod/default/frontend, to: api }',
-    /^2 mistake: The sender Pod.default.frontend never exists.*api, frontend, stock/,
-  ],
-  ['users: frontnd -> api', /^2 mistake: .*sender "frontnd" does not exist/],
-  ['users: { to: Service/default/db }', /^2 mistake: The target Service.default.db never exists/],
-  ['users: frontend -> http://apy', /^2 warning: No request of frontend → apy is answered/],
-  ['view: idea/jobs', /^2 mistake: This picture never has anything to show/],
-  ['captions: { start: The **bananas** wait. }', /^2 warning: Nothing is highlighted for "bananas"/],
-])('the check finds what is wrong with %j', (line, wanted) => {
+it.each(
+  sampleInCi(
+    [
+      [
+        'users: { from: Pod/default/frontend, to: api }',
+        /^2 mistake: The sender Pod.default.frontend never exists.*api, frontend, stock/,
+      ],
+      ['users: frontnd -> api', /^2 mistake: .*sender "frontnd" does not exist/],
+      ['users: { to: Service/default/db }', /^2 mistake: The target Service.default.db never exists/],
+      ['users: frontend -> http://apy', /^2 warning: No request of frontend → apy is answered/],
+      ['view: idea/jobs', /^2 mistake: This picture never has anything to show/],
+      ['captions: { start: The **bananas** wait. }', /^2 warning: Nothing is highlighted for "bananas"/],
+    ],
+    2,
+  ),
+)('the check finds what is wrong with %j', (line, wanted) => {
   expect(findingsOf(`manifest: ./tiers.yaml\n${line}`)).toMatch(wanted);
 });
 
@@ -72,7 +80,7 @@ it('an unknown image that gets requests is a guess, in a figure and in a lesson'
   expect(findingsInLesson(lesson('Pod/default/ghost'), checking)).toMatchObject([{ line: 5, what: /never exists/ }]);
 });
 
-it('several flows are drawn with their verdicts, and a switch takes the policies away', () => {
+it('several flows are drawn with their verdicts, and a switch takes the policies away', { tags: 'long' }, () => {
   const text = `view: idea/reach
 manifest: ./tiers.yaml
 prepare: [kubectl create deployment db --image=postgres:16 --port=5432, kubectl set env deploy/db POSTGRES_PASSWORD=x, kubectl expose deploy db]
@@ -102,28 +110,32 @@ captions: { end: Lost., end on: Kept. }`;
   expect(findingsOf(text)).toMatch(/at off: .* pod that was stopping/);
 });
 
-it.each(['idea/cluster', 'machines'])('messages travel in %s, and a caption highlights who acts', (view) => {
-  const { film } = record(
-    figureOf(`view: ${view}
+it.each(['idea/cluster', 'machines'])(
+  'messages travel in %s, and a caption highlights who acts',
+  { tags: 'long' },
+  (view) => {
+    const { film } = record(
+      figureOf(`view: ${view}
 run:
   - kubectl create deployment web --image=nginx:1.27
   - say: It runs.
 captions: { pod scheduled: The **scheduler** has chosen. }`),
-  );
-  const first = film.frames.find(({ scene }) => scene.boxes.some(({ id }) => id.startsWith('message/')));
-  const places = [0, 200, 400].map((ms) =>
-    sceneAt(film, first!.startMs + ms).boxes.find(({ id }) => id.startsWith('message/')),
-  );
-  expect(new Set(places.map((box) => `${box!.x} ${box!.y}`)).size).toBe(3);
-  expect(outlined(film.frames.find(({ caption }) => caption.includes('chosen'))!.scene)).toEqual([
-    expect.stringMatching(/^scheduler/),
-  ]);
-  expect(film.frames.at(-1)?.caption).toBe('It runs.');
-});
+    );
+    const first = film.frames.find(({ scene }) => scene.boxes.some(({ id }) => id.startsWith('message/')));
+    const places = [0, 200, 400].map((ms) =>
+      sceneAt(film, first!.startMs + ms).boxes.find(({ id }) => id.startsWith('message/')),
+    );
+    expect(new Set(places.map((box) => `${box!.x} ${box!.y}`)).size).toBe(3);
+    expect(outlined(film.frames.find(({ caption }) => caption.includes('chosen'))!.scene)).toEqual([
+      expect.stringMatching(/^scheduler/),
+    ]);
+    expect(film.frames.at(-1)?.caption).toBe('It runs.');
+  },
+);
 
 const SHOP = 'prepare: kubectl create deployment shop --image=nginx --replicas=2\nrun: none\n';
 
-it('an author rewords a picture and hides parts of it, and hears of what is not there', () => {
+it('an author rewords a picture and hides parts of it, and hears of what is not there', { tags: 'long' }, () => {
   const text = `view: idea/capacity\ncluster: { workers: 2 }\n${SHOP}`;
   expect(textOf(endOf(text).scene.boxes)).toMatch(/assumed use.*kind-worker2|kind-worker2.*assumed use/s);
   const own = textOf(endOf(`${text}hide: assumed use\nwords: { kind-worker: node-a, Node: Host }`).scene.boxes);
@@ -139,13 +151,13 @@ it('nodes say in which zone they are', () => {
   expect(textOf(scene.boxes)).toMatch(/worker a .*worker2 b .*worker3 c\b/s);
 });
 
-it('zones hold their nodes’ pods, and say when they have no power', () => {
+it('zones hold their nodes’ pods, and say when they have no power', { tags: 'long' }, () => {
   const text = `show: [zones]\ncluster: { workers: 4, zones: [a, b] }\nmanifest: ./shop.yaml\nrun:\n  - break: { kind: zone-outage, target: b }\n  - sleep 5\n`;
   expect(textOf(endOf(text).scene.boxes)).toMatch(/Zone a 2 nodes.*Zone b No power: 2/s);
   expect(findingsOf(`show: [zones]\n${SHOP}`)).toMatch(/^1 mistake/);
 });
 
-it('both versions behind a Service get a pipe, and say which share of the requests they get', () => {
+it('both versions behind a Service get a pipe, and say which share of the requests they get', { tags: 'long' }, () => {
   const text = `prepare:
   - kubectl create deployment stable --image=nginx --replicas=3
   - kubectl create deployment canary --image=nginx
@@ -164,7 +176,7 @@ until: 60 requests answered`;
   expect(new Set(record(figureOf(text)).film.requests.map(({ way }) => way)).size).toBe(4);
 });
 
-it('a route has a pipe to the pods behind its Service, and to no others', () => {
+it('a route has a pipe to the pods behind its Service, and to no others', { tags: 'long' }, () => {
   const { scene } = endOf(`prepare:
   - kubectl create deployment web --image=nginx
   - kubectl create deployment other --image=nginx
@@ -188,7 +200,7 @@ until: request answered`);
   expect(findings).toMatch(/^3 warning: "Onlineshop\w+" is cut.*\n4 warning: This counter/);
 });
 
-it('the flows of one caller each have a row, with whole names', () => {
+it('the flows of one caller each have a row, with whole names', { tags: 'long' }, () => {
   const text = `view: idea/reach
 manifest: [./tiers.yaml, ./policies.yaml]
 users: frontend -> api, frontend -> stock
@@ -201,7 +213,7 @@ until: request lost`;
   }
 });
 
-it('a quota shows what is used up, and the Deployment how many pods that keeps out', () => {
+it('a quota shows what is used up, and the Deployment how many pods that keeps out', { tags: 'long' }, () => {
   const { scene } = endOf(`manifest: ./shop.yaml
 prepare: kubectl create quota team --hard=configmaps=9,pods=4
 show: [quota/team, deployment/shop]
@@ -209,13 +221,13 @@ run: kubectl scale deploy/shop --replicas=6`);
   expect(textOf(scene.boxes)).toMatch(/2 over the quota.*4 of 4 pods/);
 });
 
-it('an author hears that a picture draws only one of several flows', () => {
+it('an author hears that a picture draws only one of several flows', { tags: 'long' }, () => {
   const text = 'view: idea/rules\nmanifest: ./shop.yaml\nusers: ';
   expect(findingsOf(`${text}2/s, 3/s`)).toMatch(/^3 warning: This picture draws only one flow/m);
   expect(findingsOf(`${text}2/s`)).not.toContain('only one flow');
 });
 
-it('what is hidden leaves no empty card, and no line that leads nowhere', () => {
+it('what is hidden leaves no empty card, and no line that leads nowhere', { tags: 'long' }, () => {
   const mount = 'volumeMounts: [{ name: html, mountPath: /html }]';
   const text = `view: idea/pod
 run: none

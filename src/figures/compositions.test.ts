@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Figures that authors compose of parts, as a build draws them. */
 import { expect, it } from 'vitest';
 import { sizeOf } from '../model/figures/size.ts';
@@ -27,7 +29,7 @@ function built(apps: string, rest: string) {
 const idsIn = ({ boxes }: Scene, start: string): string[] =>
   boxes.flatMap(({ id }) => (id.startsWith(start) ? id : []));
 
-it('a long chain keeps its pipes, and its failing calls are not counted for the users', () => {
+it('a long chain keeps its pipes, and its failing calls are not counted for the users', { tags: 'long' }, () => {
   const { figure, fit, wide, narrow, last, warnings } = built(
     'a b c d e',
     `show: [users, pods]
@@ -43,14 +45,14 @@ until: 3 requests lost`,
   expect(sizeOf(figure.text, 'wide', stillOf(figure, fit)).height).toBe(last.height);
 });
 
-it('a call may pass a row, or close a circle', () => {
+it('a call may pass a row, or close a circle', { tags: 'long' }, () => {
   const { last, warnings } = built('a b c', 'show: [pods]\nusers: a -> b -> c -> a, a -> c\nuntil: request answered');
   expect(idsIn(last, 'call/')).toHaveLength(4);
   expect(textOf(last.boxes)).not.toContain('%');
   expect(warnings).toEqual([]);
 });
 
-it('pods without an owner show their fields too, with each value once', () => {
+it('pods without an owner show their fields too, with each value once', { tags: 'long' }, () => {
   const { last } = built(
     'web',
     `show: [pods]
@@ -86,7 +88,7 @@ it('users who send nothing are reported', () => {
   expect(built('a', 'show: [users, pods]\nrun: none').warnings).toEqual([expect.stringContaining('Nobody sends')]);
 });
 
-it('a rollout has two ReplicaSets, in the colours of their pods', () => {
+it('a rollout has two ReplicaSets, in the colours of their pods', { tags: 'long' }, () => {
   const { wide } = built('web', 'show: [deploy/web, rs]\nrun: kubectl set image deploy/web nginx=nginx:1.28');
   const { scene } = wide.find((frame) => idsIn(frame.scene, 'Pod/').length === 2) as FilmFrame;
   const huesOf = (start: string): unknown[] =>
@@ -94,7 +96,7 @@ it('a rollout has two ReplicaSets, in the colours of their pods', () => {
   expect(huesOf('ReplicaSet/').sort()).toEqual(['app-aqua', 'app-pink']);
 });
 
-it('cards say what their objects are for', () => {
+it('cards say what their objects are for', { tags: 'long' }, () => {
   const { last } = built(
     'web',
     `show: [configmap/settings, rolebindings]
@@ -106,7 +108,7 @@ run:
   expect(textOf(last.boxes)).toBe('ConfigMap settings a=b used by web RoleBinding look grants view to ann');
 });
 
-it('when a caption says that a node is not ready, its Service has dropped the pod', () => {
+it('when a caption says that a node is not ready, its Service has dropped the pod', { tags: 'long' }, () => {
   const { wide } = built(
     'web',
     `show: [users, service/web, nodes]
@@ -128,7 +130,7 @@ it('an ExternalName Service shows the name that it stands for', () => {
   expect(textOf(last.boxes)).not.toContain('no endpoints');
 });
 
-it('an object of any kind that is created anew is not old', () => {
+it('an object of any kind that is created anew is not old', { tags: 'long' }, () => {
   const { last } = built(
     'a b',
     `show: [pods]
@@ -139,7 +141,7 @@ counter: { label: kept, objects: Service, are: old }`,
   expect(textOf(last.boxes)).toContain('2 kept');
 });
 
-it('nodes name their apps, and stay in place when pods begin to wait', () => {
+it('nodes name their apps, and stay in place when pods begin to wait', { tags: 'long' }, () => {
   const { wide, narrow, last } = built(
     'shop mail',
     `show: [nodes]
@@ -152,7 +154,7 @@ run: [kubectl set resources deploy/mail --requests=cpu=9, sleep 3]`,
   }
 });
 
-it('a crowded row says how many wait', () => {
+it('a crowded row says how many wait', { tags: 'long' }, () => {
   const { figure, wide, narrow } = built(
     'shop mail',
     `show: [nodes]
@@ -164,7 +166,9 @@ run: [kubectl cordon -l kubernetes.io/os=linux, kubectl scale deploy/shop --repl
   }
 });
 
-it('requests run to a Deployment only while it has endpoints, and the counter always has a label', () => {
+it('requests run to a Deployment only while it has endpoints, and the counter always has a label', {
+  tags: 'long',
+}, () => {
   const { figure, wide } = built(
     'a b',
     `show: [deploy/a, svc/b, deploy/b, counter]
@@ -176,7 +180,7 @@ run: [sleep 3, kubectl scale deploy/b --replicas=0, sleep 3]`,
   expect(textOf(wide[0]?.scene.boxes ?? [])).toContain('0 lost requests');
 });
 
-it('a refusal is drawn in the namespace of its commands, with one whole event', () => {
+it('a refusal is drawn in the namespace of its commands, with one whole event', { tags: 'long' }, () => {
   const read = readFigure(`prepare:
   - kubectl create namespace team-a
   - kubectl label ns team-a pod-security.kubernetes.io/enforce=restricted
@@ -194,7 +198,7 @@ run: [kubectl -n team-a create deploy web --image=nginx:1.27, sleep 2]`);
   }
 });
 
-it('a highlight does not cover a dashed outline', () => {
+it('a highlight does not cover a dashed outline', { tags: 'long' }, () => {
   const area = { x: 0, y: 0, width: 200, height: 60 };
   const [ring] = outlinesOf([
     { id: 'Pod/default/a', layer: 'item', ...area, marks: [{ type: 'rect', ...area, isDashed: true }] },
@@ -207,7 +211,7 @@ it('a field that no pod has is reported', () => {
   expect(warnings).toEqual([expect.stringContaining('"colour"')]);
 });
 
-it('a Service brings the app behind it, with its calls', () => {
+it('a Service brings the app behind it, with its calls', { tags: 'long' }, () => {
   const { last } = built(
     'a b c',
     'show: [deployment/a, service/b, service/c]\nusers: a -> b -> c\nuntil: request answered',
@@ -215,7 +219,9 @@ it('a Service brings the app behind it, with its calls', () => {
   expect(idsIn(last, 'call/')).toHaveLength(2);
 });
 
-it('the picture of flows has room for users and five apps, and speaks of no policy where there is none', () => {
+it('the picture of flows has room for users and five apps, and speaks of no policy where there is none', {
+  tags: 'long',
+}, () => {
   const { last, wide, warnings } = built(
     'a b c d e',
     'view: idea/reach\nusers: users -> a -> b, c -> b, c -> e, d -> e\nuntil: request answered',

@@ -1,4 +1,8 @@
+// @module-tag slow
+// @module-tag first
+
 import { describe, expect, it } from 'vitest';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import { actionsOf } from '../lessons/draft/actions-of-run.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { Run, RunInput } from '../model/runs/run.ts';
@@ -38,7 +42,7 @@ class RecordedReader extends Reader {
   }
 }
 
-describe.each(TESTED_IDEAS)('"Copy as a figure" in the picture %s', (idea) => {
+describe.each(sampleInCi(TESTED_IDEAS, 3))('"Copy as a figure" in the picture %s', (idea) => {
   const open = async (name?: string) => new RecordedReader((await Reader.of(idea)).picture).example(name).wait(2_000);
 
   it('passes the check after a click', async () => {

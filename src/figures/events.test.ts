@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The event that a figure is about can be seen in it, and nothing in the picture contradicts it. */
 import { expect, it } from 'vitest';
 import type { FilmRequest } from '../scene/figure/film.ts';

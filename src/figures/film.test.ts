@@ -1,5 +1,8 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import { type FigureLayout, WIDE_FROM } from '../model/figures/size.ts';
 import { centre, distanceTo, type Point } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
@@ -26,15 +29,20 @@ const beadsAt = (film: Film, ms: number): Point[] =>
     mark.type === 'rect' ? centre(mark) : [],
   );
 
-it.each([
-  ['show: [users, service/shop, pods/shop]', CLIENT, /denied by policy/],
-  ['view: idea/reach', CLIENT, /deny-all/],
-  [
-    'view: idea/cluster\nshow: [workers, users]',
-    'traffic: 6/s\nrun: kubectl scale deploy/shop --replicas=5',
-    /worker3/,
-  ],
-])('beads run smoothly through the pipes of %j', (shown, rest, ending) => {
+it.each(
+  sampleInCi(
+    [
+      ['show: [users, service/shop, pods/shop]', CLIENT, /denied by policy/],
+      ['view: idea/reach', CLIENT, /deny-all/],
+      [
+        'view: idea/cluster\nshow: [workers, users]',
+        'traffic: 6/s\nrun: kubectl scale deploy/shop --replicas=5',
+        /worker3/,
+      ],
+    ],
+    1,
+  ),
+)('beads run smoothly through the pipes of %j', (shown, rest, ending) => {
   const film = filmOf(`${shown}\n${rest}`);
   expect(textOf(frameAt(film, film.durationMs).scene.boxes)).toMatch(ending);
   const times = Array.from({ length: Math.floor(film.durationMs / 16) }, (_, i) => 16 * i);
@@ -58,12 +66,17 @@ it('the picture of the cluster shows who acts, step by step', () => {
   expect(frames.at(-1)?.scene.boxes.filter(({ id }) => id.startsWith('Pod/default/'))).toHaveLength(4);
 });
 
-it.each([
-  ['users, service/shop, nodes', /worker3.*(\d%|\d.8).*Service shop.*served/],
-  ['deployment/shop, replicasets, pods, output', /Deployment.*8 of 8.*ReplicaSet.*scaled/],
-  ['pod, probes, containers, logs', /Running.*No probes.*Container/],
-  ['nodes, pods, apiserver, etcd, clock, events', /worker3(?=.*API server)(?=.*etcd).*shop.*Time.*Started/],
-])('the parts %s can be read in both layouts', (parts, wanted) => {
+it.each(
+  sampleInCi(
+    [
+      ['users, service/shop, nodes', /worker3.*(\d%|\d.8).*Service shop.*served/],
+      ['deployment/shop, replicasets, pods, output', /Deployment.*8 of 8.*ReplicaSet.*scaled/],
+      ['pod, probes, containers, logs', /Running.*No probes.*Container/],
+      ['nodes, pods, apiserver, etcd, clock, events', /worker3(?=.*API server)(?=.*etcd).*shop.*Time.*Started/],
+    ],
+    1,
+  ),
+)('the parts %s can be read in both layouts', (parts, wanted) => {
   for (const layout of ['wide', 'narrow'] as const) {
     const scenes = filmOf(
       `show: [${parts}]\ntraffic: 2/s\nrun: kubectl scale deploy/shop --replicas=8`,
@@ -87,7 +100,7 @@ users: front -> shop -> db
 run: kubectl scale deploy/db --replicas=0
 until: { requests: unanswered, count: 4.. }`;
 
-it.each(['pods/front, pods/shop, pods/db', 'pods/front, service/shop, pods/shop, service/db'])(
+it.each(sampleInCi(['pods/front, pods/shop, pods/db', 'pods/front, service/shop, pods/shop, service/db'], 1))(
   'a chain of calls joins %s, and only the call that fails is dashed',
   (parts) => {
     const scenes = filmOf(`show: [${parts}]\n${TIERS}`).frames.map(({ scene }) => scene);
@@ -102,12 +115,12 @@ it.each(['pods/front, pods/shop, pods/db', 'pods/front, service/shop, pods/shop,
   },
 );
 
-it('an app without pods stays in the picture of who may talk to whom', () => {
+it('an app without pods stays in the picture of who may talk to whom', { tags: 'long' }, () => {
   const { frames } = filmOf(`view: idea/reach\n${TIERS}`);
   expect(textOf(frames.at(-1)?.scene.boxes ?? [])).toMatch(/front.*shop.*db.*gets in.*no pods/);
 });
 
-it('pods that are not admitted are drawn with who refuses them', () => {
+it('pods that are not admitted are drawn with who refuses them', { tags: 'long' }, () => {
   const { frames } = filmOf(`prepare: kubectl label ns default pod-security.kubernetes.io/enforce=restricted
 show: [deployment/old, pods/old]
 run: kubectl create deploy old --image=nginx:1.27 --replicas=2`);

@@ -1,5 +1,9 @@
+// @module-tag slow
+// @module-tag first
+
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/build/gallery-page.ts';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import { loneButtonOf } from '../model/figures/controls.ts';
 import { sizeOf } from '../model/figures/size.ts';
 import { IDEAS } from '../model/view-addresses.ts';
@@ -34,7 +38,7 @@ it('has a figure for every picture', () => {
   expect(IDEAS.filter((idea) => !ENTRIES.some(({ text }) => text.includes(`view: idea/${idea}`)))).toEqual([]);
 });
 
-it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id, text, files }) => {
+it.each(sampleInCi(ENTRIES, 4))('"$title" has no mistakes or warnings, and fits a phone', ({ id, text, files }) => {
   const read = readFigure(text, files);
   if ('mistakes' in read) throw new Error(JSON.stringify(read.mistakes));
   const { figure } = read;

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import type { Film } from '../scene/figure/film.ts';
@@ -25,7 +27,7 @@ it.each([
   expect(outcome.recordings().id).toBeTruthy();
 });
 
-it('a figure that asks for the rules, or has another mistake too, still fails', () => {
+it('a figure that asks for the rules, or has another mistake too, still fails', { tags: 'long' }, () => {
   for (const text of [`${PROBE}cluster: { lenient: false }`, `${PROBE}  pod restarted: Never.`])
     expect(build(text)).toHaveProperty('mistakes.0.what', expect.stringContaining('never shown'));
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Figures that are the map, among them the first tries of an author. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -60,7 +62,7 @@ it('a manifest alone has users at its Ingress, and controls where the reader may
 it.each([
   ['ingress-nginx', 'kind-control-plane'],
   ['ingress-nginx-on-worker', 'kind-worker'],
-])('with %s, the users come in through %s', (addOn, node) => {
+])('with %s, the users come in through %s', { tags: 'long' }, (addOn, node) => {
   const text = `manifest: [./images.yaml, ./tiers.yaml]
 view: map
 install: ${addOn}
@@ -68,13 +70,16 @@ prepare: kubectl get pods -n ingress-nginx --field-selector spec.nodeName=${node
   expect(textOf(onPhone(text).first.boxes)).toMatch(/100\s% served/);
 });
 
-it('three tiers have each pod once, and lose all requests with the database', { timeout: 240_000 }, () => {
+it('three tiers have each pod once, and lose all requests with the database', {
+  tags: 'long',
+  timeout: 240_000,
+}, () => {
   const { first, last } = onPhone(saved('three-tiers'));
   expect(idsIn(first, 'Pod/')).toHaveLength(5);
   expect(textOf(last.boxes)).toMatch(/\b0\s% served/);
 });
 
-it('a migration has no Job before it is applied, and its versions differ', () => {
+it('a migration has no Job before it is applied, and its versions differ', { tags: 'long' }, () => {
   const { first, last } = onPhone(saved('migration'));
   expect([first, last].map((scene) => idsIn(scene, 'Job/').length)).toEqual([0, 1]);
   const [before, after] = [first, last].map(({ boxes }) => boxes.filter(({ id }) => id.startsWith('Pod/default/api')));
@@ -84,7 +89,7 @@ it('a migration has no Job before it is applied, and its versions differ', () =>
   expect(JSON.stringify(after)).not.toContain('app-aqua');
 });
 
-it('a node joins, and a guess at that action is told its form', () => {
+it('a node joins, and a guess at that action is told its form', { tags: 'long' }, () => {
   const { first, last } = onPhone(saved('node-joins'));
   for (const start of ['node/', 'Pod/']) expect([first, last].map((one) => idsIn(one, start).length)).toEqual([2, 3]);
   expect(readFigure(saved('node-joins').replace('add-node', 'act: { act: add-node }'), FILES)).toEqual({
@@ -106,7 +111,9 @@ const callsIn = ({ boxes }: Scene, mustFail = false): string[] =>
     .map(({ id }) => id.replace(/ node\S+/, '').replace(/\S*\//g, ''))
     .sort();
 
-it('every flow has a pipe from the first frame, below its caller, and those that fail are dashed', () => {
+it('every flow has a pipe from the first frame, below its caller, and those that fail are dashed', {
+  tags: 'long',
+}, () => {
   const { first, last } = onPhone(`view: map
 prepare:
 ${appsNamed('a', 'b', 'c', 'd')}
@@ -120,7 +127,9 @@ until: request lost`);
   expect(callsIn(last, true)).not.toContain('c a');
 });
 
-it('the first frame has what later ones need: the capacity, a struck control plane, and room for pods that wait', () => {
+it('the first frame has what later ones need: the capacity, a struck control plane, and room for pods that wait', {
+  tags: 'long',
+}, () => {
   const { first, scenes } = onPhone(`view: map
 cluster: { workers: 1, nodeResources: { cpu: '2' } }
 manifest: ./hungry.yaml
@@ -153,7 +162,7 @@ until: new pod ready`);
   expect(idsIn(last, 'outline/')).toContain('outline/Deployment/default/api');
 });
 
-it('a flow goes on from the new pod when its pod is replaced', () => {
+it('a flow goes on from the new pod when its pod is replaced', { tags: 'long' }, () => {
   const { film, cluster } = record(
     figureOf(`prepare:\n${appsNamed('a', 'b')}\nusers: a -> b\nrun: kubectl delete pod -l app=a`),
   );
@@ -162,7 +171,7 @@ it('a flow goes on from the new pod when its pod is replaced', () => {
   expect(cluster.users()).toMatchObject([{ isAsking: true, served: { percent: 100 } }]);
 });
 
-it('the row that users call comes first, and an empty Service counts its pods once', () => {
+it('the row that users call comes first, and an empty Service counts its pods once', { tags: 'long' }, () => {
   const { first, last } = onPhone(`prepare:\n${appsNamed('a', 'queue')}
 users: queue
 run: kubectl scale deploy/queue --replicas=0
@@ -171,13 +180,13 @@ until: request lost`);
   expect(textOf(last.boxes).match(/0 of 0/g)).toHaveLength(1);
 });
 
-it('without a build, a map keeps room for a row only if one may come', () => {
+it('without a build, a map keeps room for a row only if one may come', { tags: 'long' }, () => {
   const heightWith = (command: string): number =>
     stillOf(figureOf(`manifest: ./api.yaml\ninteractive: true\nbutton: { label: Go, run: ${command} }`)).wide.height;
   expect(heightWith('kubectl delete pod $pod')).toBeLessThan(heightWith('kubectl run more --image=nginx') - 50);
 });
 
-it('narration uses the words of the author', () => {
+it('narration uses the words of the author', { tags: 'long' }, () => {
   const { film } = record(
     figureOf('manifest: ./api.yaml\nwords: { kind-worker: rack-a }\nrun: { unplug: kind-worker }\nuntil: request lost'),
   );
@@ -186,7 +195,7 @@ it('narration uses the words of the author', () => {
   expect(said).not.toMatch(/kind-worker\b/);
 });
 
-it('an autoscaler at its maximum is not called the desired state', () => {
+it('an autoscaler at its maximum is not called the desired state', { tags: 'long' }, () => {
   const manifest = readFileSync('src/figures/gallery/autoscaler.yaml', 'utf8').replace(
     'maxReplicas: 10',
     'maxReplicas: 2',
@@ -208,13 +217,13 @@ const WEB = `prepare:
   - kubectl create deployment web --image=nginx:1.27 --replicas=2
   - kubectl expose deployment web --port=80 --type=NodePort`;
 
-it('moves its headings above the rows rather than fold four nodes', () => {
+it('moves its headings above the rows rather than fold four nodes', { tags: 'long' }, () => {
   const [first] = record(figureOf(`layers: traffic, rules\n${WEB}`)).film.frames;
   const scene = first?.scene as Scene;
   expect([idsIn(scene, 'node/').length, idsIn(scene, 'nodes/'), flawsOf(scene)]).toEqual([4, [], []]);
 });
 
-it('has lines from a Deployment to each ReplicaSet, and from those that have pods to these', () => {
+it('has lines from a Deployment to each ReplicaSet, and from those that have pods to these', { tags: 'long' }, () => {
   const text = `${WEB}\nshow: [deployment/web, replicasets, pods]\nrun: kubectl set image deployment/web nginx=nginx:1.28`;
   const linesIn = (scene: Scene): number[] => [idsIn(scene, 'owner/').length, idsIn(scene, 'owned/').length];
   const wide = record(figureOf(text)).film.frames.map(({ scene }) => scene);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 // This module declares the part `controllers`.
 import type {} from '../engine/api/kinds/later-checks.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Texts that were written before the map became the default, and before captions ended with their conditions. */
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/build/gallery-page.ts';

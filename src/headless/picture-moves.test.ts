@@ -1,12 +1,16 @@
+// @module-tag slow
+// @module-tag first
+
 /** The search tries each control in a copy of the cluster, so it cannot share the one play of lesson-sweep/. */
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../scripts/texts/lesson-files.ts';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import type { Stop } from '../lessons/format/lesson.ts';
 import { movesOf } from './picture-moves.ts';
 
 const withControls = lessonPaths().filter((path) => lessonAt(path).stops.some(({ touch }) => touch));
 
-it.each(withControls)('the controls of %s do the tasks that are meant for them', async (path) => {
+it.each(sampleInCi(withControls, 2))('the controls of %s do the tasks that are meant for them', async (path) => {
   const found = await movesOf(lessonAt(path));
   expect(found.filter(({ tasks }) => tasks.includes('unsolved'))).toEqual([]);
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { loadAllParts } from '../engine/parts.ts';
 import web from '../examples/web.yaml?raw';

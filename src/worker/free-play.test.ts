@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
 import { bySuite, SEED } from '../engine/testing/effort.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';

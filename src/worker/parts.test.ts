@@ -1,8 +1,11 @@
+// @module-tag slow
+
 /** A run is the same whether the engine's parts are loaded at once or when they are missed. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { forgetParts, type PartName } from '../engine/kernel/parts.ts';
 import { loadAllParts, PARTS } from '../engine/parts.ts';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import { CONFIG_MAPS, operator } from '../engine/testing/operators.ts';
 import { Dice } from '../engine/testing/simulation/dice.ts';
 import type { Lesson } from '../lessons/format/lesson.ts';
@@ -218,42 +221,45 @@ describe('parts that are loaded when they are missed', () => {
   const seeds = Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, i) => i + 1);
   const needed = new Set<string>();
 
-  it.each(seeds)('give the same random run as parts that are loaded at once, with seed %i', async (seed) => {
-    const dice = new Dice(seed, 'parts');
-    const lazy = new Page('lazily', { seed }, dice.pick([10, 'story'] as const));
-    lazy.input(WEB);
-    for (const [, input] of INPUTS.map((one) => [dice.next(), one] as const).sort(([a], [b]) => a - b)) {
-      lazy.input(input);
-      if (dice.chance(0.7)) await lazy.wait(dice.spread(10, 1_000));
-    }
-    lazy.send({ type: 'speed', speed: 10 });
-    await lazy.wait(4_000);
-    const node = await lazy.answer(NODE);
-    await lazy.answer({ ask: 'picture', name: 'podLives', about: { namespace: 'default', prefix: '' } });
-    const diagnosis = await lazy.answer({ ask: 'diagnosis' });
-    const run = await lazy.answer({ ask: 'run' });
-    for (const name of lazy.downloads) needed.add(name);
+  it.each(sampleInCi(seeds, 1))(
+    'give the same random run as parts that are loaded at once, with seed %i',
+    async (seed) => {
+      const dice = new Dice(seed, 'parts');
+      const lazy = new Page('lazily', { seed }, dice.pick([10, 'story'] as const));
+      lazy.input(WEB);
+      for (const [, input] of INPUTS.map((one) => [dice.next(), one] as const).sort(([a], [b]) => a - b)) {
+        lazy.input(input);
+        if (dice.chance(0.7)) await lazy.wait(dice.spread(10, 1_000));
+      }
+      lazy.send({ type: 'speed', speed: 10 });
+      await lazy.wait(4_000);
+      const node = await lazy.answer(NODE);
+      await lazy.answer({ ask: 'picture', name: 'podLives', about: { namespace: 'default', prefix: '' } });
+      const diagnosis = await lazy.answer({ ask: 'diagnosis' });
+      const run = await lazy.answer({ ask: 'run' });
+      for (const name of lazy.downloads) needed.add(name);
 
-    // The page has heard everything once.
-    expect(lazy.downloads).toEqual([...new Set(lazy.downloads)]);
-    expect(run?.inputs.map(({ input }) => input)).toHaveLength(INPUTS.length + 1);
-    const happened = lazy.heard('frame').flatMap(({ frame }) => frame.happened.map(({ id }) => id));
-    expect(happened).toHaveLength(new Set(happened).size);
+      // The page has heard everything once.
+      expect(lazy.downloads).toEqual([...new Set(lazy.downloads)]);
+      expect(run?.inputs.map(({ input }) => input)).toHaveLength(INPUTS.length + 1);
+      const happened = lazy.heard('frame').flatMap(({ frame }) => frame.happened.map(({ id }) => id));
+      expect(happened).toHaveLength(new Set(happened).size);
 
-    for (const parts of ['at once', 'lazily'] as const) {
-      const page = new Page(parts);
-      page.send({ type: 'pause' });
-      page.send({ type: 'load', run: run as never });
-      await page.wait(1_000);
-      expect(page.heard('loaded'), parts).toEqual([{ type: 'loaded', name: run?.name }]);
-      expect(await page.answer({ ask: 'digest' })).toBe(run?.digest);
-      expect(await page.answer(NODE)).toEqual(node);
-      expect(await page.answer({ ask: 'diagnosis' })).toEqual(diagnosis);
-      expect(page.objects).toEqual(lazy.objects);
-    }
-  });
+      for (const parts of ['at once', 'lazily'] as const) {
+        const page = new Page(parts);
+        page.send({ type: 'pause' });
+        page.send({ type: 'load', run: run as never });
+        await page.wait(1_000);
+        expect(page.heard('loaded'), parts).toEqual([{ type: 'loaded', name: run?.name }]);
+        expect(await page.answer({ ask: 'digest' })).toBe(run?.digest);
+        expect(await page.answer(NODE)).toEqual(node);
+        expect(await page.answer({ ask: 'diagnosis' })).toEqual(diagnosis);
+        expect(page.objects).toEqual(lazy.objects);
+      }
+    },
+  );
 
-  it('record each click once, also if it interrupts a story and then misses a part', async () => {
+  it('record each click once, also if it interrupts a story and then misses a part', { tags: 'long' }, async () => {
     const page = new Page('lazily', { seed: 1 }, 'story');
     const clicks = [WEB, ...INPUTS.filter(({ act }) => act === 'apply')];
     for (const click of clicks) {
@@ -265,7 +271,7 @@ describe('parts that are loaded when they are missed', () => {
     expect(run?.inputs.map(({ input }) => input)).toEqual(clicks);
   });
 
-  it('boot the copy of a real cluster', async () => {
+  it('boot the copy of a real cluster', { tags: 'long' }, async () => {
     const copy = JSON.stringify([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'copied' } }]);
     const page = new Page('lazily', { workers: 1, addons: false, copy });
     await page.wait(100);
@@ -273,14 +279,17 @@ describe('parts that are loaded when they are missed', () => {
     expect(JSON.stringify(page.heard('frame'))).toContain('Namespace//copied');
   });
 
-  it.each(['1.36', '1.37'])('include only the schemas of the version %s when it boots', async (version) => {
-    const page = new Page('lazily', { workers: 1, version });
-    await page.wait(100);
-    for (const name of page.downloads) needed.add(name);
-    expect(page.downloads).toEqual([`version-${version.replace('.', '-')}`]);
-  });
+  it.each(sampleInCi(['1.36', '1.37'], 1))(
+    'include only the schemas of the version %s when it boots',
+    async (version) => {
+      const page = new Page('lazily', { workers: 1, version });
+      await page.wait(100);
+      for (const name of page.downloads) needed.add(name);
+      expect(page.downloads).toEqual([`version-${version.replace('.', '-')}`]);
+    },
+  );
 
-  it('let the answer to an action begin again', async () => {
+  it('let the answer to an action begin again', { tags: 'long' }, async () => {
     const page = new Page('lazily');
     page.input(WEB);
     await page.wait(100);
@@ -291,40 +300,45 @@ describe('parts that are loaded when they are missed', () => {
     expect(reply.answer?.clauses.map(({ fact }) => fact.say)).toContain('pods-added');
   });
 
-  it('have all been missed in those runs', () => {
+  it('have all been missed in those runs', { tags: 'long' }, () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });
 
-  it.each(['basics/volumes', 'basics/ingress', 'basics/rbac'])('give the same stops in the lesson %s', async (name) => {
-    const { lesson } = readLesson(readFileSync(new URL(`../lessons/course/${name}.yaml`, import.meta.url), 'utf8')) as {
-      lesson: Lesson;
-    };
-    const play = async (page: Page): Promise<unknown[]> => {
-      const seen: unknown[] = [];
-      const call = async (service: 'lessons' | 'run', name: string, given: unknown): Promise<unknown> => {
-        const reply = await page.answer({ ask: 'call', service, name, given });
-        expect(reply).not.toHaveProperty('setback');
-        seen.push(reply);
-        return Object(reply).result;
+  it.each(sampleInCi(['basics/volumes', 'basics/ingress', 'basics/rbac'], 1))(
+    'give the same stops in the lesson %s',
+    async (name) => {
+      const { lesson } = readLesson(
+        readFileSync(new URL(`../lessons/course/${name}.yaml`, import.meta.url), 'utf8'),
+      ) as {
+        lesson: Lesson;
       };
-      let names: Names = {};
-      for (const [i, stop] of lesson.stops.entries()) {
-        const files = filesAt(lesson, i);
-        const entry = (await call('lessons', 'enter', { stop, files, names })) as { names: Names; at: number };
-        names = entry.names;
-        const stopData = { stop, files, names };
-        if (stop.tasks) await call('lessons', 'solve', { stopData, since: entry.at, marks: [] });
-        else await call('run', 'pass', Object(await call('lessons', 'begin', stopData)).end);
-      }
-      const marks = page.heard('frame').flatMap(({ frame }) => frame.marks);
-      return [seen, marks, page.objects, await page.answer({ ask: 'run' })];
-    };
-    const expected = await play(new Page('at once', { ...lesson.cluster, seed: 1 }));
-    const lazy = new Page('lazily', { ...lesson.cluster, seed: 1 });
-    const seen = await play(lazy);
-    expect(lazy.downloads.length).toBeGreaterThan(1);
-    expect(seen).toEqual(expected);
-  });
+      const play = async (page: Page): Promise<unknown[]> => {
+        const seen: unknown[] = [];
+        const call = async (service: 'lessons' | 'run', name: string, given: unknown): Promise<unknown> => {
+          const reply = await page.answer({ ask: 'call', service, name, given });
+          expect(reply).not.toHaveProperty('setback');
+          seen.push(reply);
+          return Object(reply).result;
+        };
+        let names: Names = {};
+        for (const [i, stop] of lesson.stops.entries()) {
+          const files = filesAt(lesson, i);
+          const entry = (await call('lessons', 'enter', { stop, files, names })) as { names: Names; at: number };
+          names = entry.names;
+          const stopData = { stop, files, names };
+          if (stop.tasks) await call('lessons', 'solve', { stopData, since: entry.at, marks: [] });
+          else await call('run', 'pass', Object(await call('lessons', 'begin', stopData)).end);
+        }
+        const marks = page.heard('frame').flatMap(({ frame }) => frame.marks);
+        return [seen, marks, page.objects, await page.answer({ ask: 'run' })];
+      };
+      const expected = await play(new Page('at once', { ...lesson.cluster, seed: 1 }));
+      const lazy = new Page('lazily', { ...lesson.cluster, seed: 1 });
+      const seen = await play(lazy);
+      expect(lazy.downloads.length).toBeGreaterThan(1);
+      expect(seen).toEqual(expected);
+    },
+  );
 
   it('let a script in a Secret read /proc', async () => {
     const page = new Page('lazily');
@@ -333,15 +347,20 @@ describe('parts that are loaded when they are missed', () => {
     expect(await page.answer({ ask: 'logs', namespace: 'default', pod: 'hidden' })).toContain('MemTotal');
   });
 
-  it.each([
-    [{}, WEB, []],
-    [{ controlPlanes: 3 }, WEB, []],
-    [{ workers: 60 }, WEB, []],
-    [{ version: '1.36' }, WEB, ['version-1-36']],
-    [{ version: '1.37', workers: 60 }, WEB, ['version-1-37']],
-    [{}, typed('kubectl get pods'), ['terminal']],
-    [{ bare: true }, typed('true'), ['administration', 'node-files', 'terminal']],
-  ])('are only those that are used: %j, case %#', async (options, input, parts) => {
+  it.each(
+    sampleInCi(
+      [
+        [{}, WEB, []],
+        [{ controlPlanes: 3 }, WEB, []],
+        [{ workers: 60 }, WEB, []],
+        [{ version: '1.36' }, WEB, ['version-1-36']],
+        [{ version: '1.37', workers: 60 }, WEB, ['version-1-37']],
+        [{}, typed('kubectl get pods'), ['terminal']],
+        [{ bare: true }, typed('true'), ['administration', 'node-files', 'terminal']],
+      ],
+      2,
+    ),
+  )('are only those that are used: %j, case %#', async (options, input, parts) => {
     const page = new Page('lazily', { seed: 1, ...options });
     page.input(input);
     await page.wait(3_000);

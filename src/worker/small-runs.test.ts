@@ -1,7 +1,9 @@
+// @module-tag slow
+
 import { runInNewContext } from 'node:vm';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { dataScript } from '../../scripts/build/data-script.ts';
-import { everyThirdInCi } from '../engine/testing/effort.ts';
+import { sampleInCi } from '../engine/testing/effort.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { Host } from './host.ts';
 import { recordRun } from './recorded/record.ts';
@@ -50,7 +52,7 @@ function heardAfter(first: readonly ToWorker[]) {
   return JSON.parse(JSON.stringify(said.filter(({ type }) => type !== 'history')));
 }
 
-describe.each(everyThirdInCi(RECORDED_STARTS))('a run that starts with %j', ({ options: recorded, hasShop }) => {
+describe.each(sampleInCi(RECORDED_STARTS, 1))('a run that starts with %j', ({ options: recorded, hasShop }) => {
   const options = Object.fromEntries(Object.entries(recorded).reverse());
   const create = { type: 'create', options, hasShop, playing: false, speed: 1 } as const;
   const expectation = { type: 'expect', options, hasShop, parts: [] } as const;

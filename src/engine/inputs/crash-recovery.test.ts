@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { WatchEvents } from '../api/client/messages.ts';

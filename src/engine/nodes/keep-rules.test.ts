@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { nftList } from '../components/kube-proxy/nftables-table.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';

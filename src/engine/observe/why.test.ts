@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { type Cause, createCluster, type Fault, type ObjectRef, type SimulatedCluster } from '../index.ts';
 
@@ -91,7 +93,7 @@ describe('why', () => {
     expect(flaws(cluster)).toEqual([]);
   });
 
-  it('does so with three API servers behind a load balancer, through elections and cut wires', () => {
+  it('does so with three API servers behind a load balancer, through elections and cut wires', { tags: 'long' }, () => {
     const cluster = createCluster({ seed: 3, profile: 'ha' });
     cluster.apply(APP);
     cluster.advance(20_000);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { restore, type SimulatedCluster } from '../index.ts';
 import { health } from '../observe/health.ts';
@@ -151,7 +153,7 @@ webhooks:
     expect(run('cat report')).toMatch(/\[201\]\t49 responses\n +\[429\]\t11 responses/);
   });
 
-  it('is killed when the lists that it holds exceed its memory limit', () => {
+  it('is killed when the lists that it holds exceed its memory limit', { tags: 'long' }, () => {
     const { cluster, run } = typist();
     run(`docker exec kind-control-plane sed -i 's/^    resources:$/&\\n      limits: {memory: 500Mi}/' ${MANIFEST}`);
     cluster.advance(180_000);

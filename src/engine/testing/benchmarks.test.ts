@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { restore } from '../index.ts';
 import { typist } from './typist.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -112,7 +114,7 @@ describe('a busy cluster that takes shortcuts', () => {
     expect(started).toBe(215);
   });
 
-  it('reports every Event to an observer, until it expires', () => {
+  it('reports every Event to an observer, until it expires', { tags: 'long' }, () => {
     const cluster = fast.fork();
     const seen = new Set<string>();
     cluster.observe(({ objects, full }) => {

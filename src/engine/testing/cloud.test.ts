@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import app from '../../examples/load-balancer.yaml?raw';
 import type { Pod, Service } from '../../model/api/generated/types.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Node, Pod, Service } from '../../model/api/generated/types.ts';
 import type { MachineState } from '../components/machine/state.ts';

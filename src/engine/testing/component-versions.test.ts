@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import { VERSIONS } from '../../model/versions/releases.ts';
 import { statefulSetController } from '../components/controllers/statefulset/index.ts';

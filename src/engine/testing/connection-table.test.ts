@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, restore, type UsersSpec, type UsersView } from '../index.ts';
 import { health } from '../observe/health.ts';

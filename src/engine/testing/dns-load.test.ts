@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import type { UsersSpec, UsersView } from '../index.ts';
 import { health } from '../observe/health.ts';

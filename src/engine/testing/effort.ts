@@ -13,7 +13,7 @@ if (!Number.isInteger(SEED)) throw new Error(`SEED is "${process.env.SEED}", but
 export const bySuite = <Choice>({ ci, long }: { ci: Choice; long: Choice }): Choice => (IS_LONG ? long : ci);
 
 /** CI takes `count` of the cases, evenly spread from the first. The long suite takes all, and so does a run by hand. */
-export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
+export function sampleInCi<Case>(cases: readonly Case[], count: number): Case[] {
   if (IS_LONG || !process.env.SUITE || cases.length <= count) return [...cases];
   return Array.from({ length: count }, (_, index) => cases[Math.floor((index * cases.length) / count)] as Case);
 }

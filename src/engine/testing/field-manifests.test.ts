@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { createCluster } from '../index.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Watches, reads and `why` give the same states and causes with and without shortcuts, for pods of all kinds. */
 
 import { describe, expect, it } from 'vitest';

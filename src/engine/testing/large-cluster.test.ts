@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What only a large cluster does: its nodes share watches, and it keeps less of its past. */
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
@@ -44,7 +46,9 @@ describe('a cluster of 125 workers', () => {
     expect(cluster.why({ kind: 'Pod', namespace: 'default', name: first.metadata.name }).at(-1)?.end).toBe('act');
   });
 
-  it('renews its watches without listing anew, and an observer learns of deletions that were compacted away', () => {
+  it('renews its watches without listing anew, and an observer learns of deletions that were compacted away', {
+    tags: 'long',
+  }, () => {
     const shown = new Set<string>();
     cluster.observe(({ full, objects }) => {
       if (full) shown.clear();

@@ -1,7 +1,10 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KINDS } from '../api/kinds/index.ts';
 import { continueFrom } from '../index.ts';
+import { bySuite } from './effort.ts';
 import { fullCluster, perform, writesTo } from './left-out.ts';
 
 const cluster = fullCluster();
@@ -19,6 +22,6 @@ test('a cluster lives on and can be looked at, whatever clients leave out', { ti
       for (const write of writes) expect(perform(copy, write)).toBeLessThan(500);
       for (let minute = 0; minute < 10; minute++) copy.advance(60_000);
     }),
-    { numRuns: 10, seed: 1 },
+    { numRuns: bySuite({ ci: 2, long: 10 }), seed: 1 },
   );
 });

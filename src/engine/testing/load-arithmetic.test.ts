@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The model of work beside queueing theory, and beside a real process under CPU limits. docs/engineers/fidelity.md has the errors. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Load has consequences: queues, throttling, shared CPUs and the end of memory, in whole clusters. */
 import { describe, expect, it } from 'vitest';
 import type { Event, Pod } from '../../model/api/generated/types.ts';

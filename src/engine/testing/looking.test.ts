@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What few people ask for reads the same on every route, whether or not somebody has asked for it before. */
 
 import { describe, expect, it } from 'vitest';

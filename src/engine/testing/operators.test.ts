@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import type { OperatorView } from '../../model/views/operator.ts';
 import { createCluster, restore, type SimulatedCluster } from '../index.ts';
@@ -191,7 +193,7 @@ describe('the process', () => {
     expect(owned(cluster)).toEqual(['a-0', 'a-1']);
   });
 
-  test('backs off after an error, which fails only that parent', () => {
+  test('backs off after an error, which fails only that parent', { tags: 'long' }, () => {
     const code = CONFIG_MAPS.replace(
       '  const maps',
       "  console.log('count', parent.spec);\n  while (parent.spec.loops) parent.spec.loops++;\n$&",

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -13,6 +15,7 @@ import {
 import { DueQueue } from '../kernel/heap.ts';
 import { Table } from '../kernel/table.ts';
 import type { Message } from '../kernel/types.ts';
+import { bySuite } from './effort.ts';
 
 /** What a user may do to a cluster, as data: a failing run is printed and can be replayed. */
 type Act =
@@ -105,7 +108,7 @@ describe('properties of the whole cluster', { timeout: 300_000 }, () => {
         });
         expect(digests[1]).toBe(digests[0]);
       }),
-      { numRuns: 6 },
+      { numRuns: bySuite({ ci: 2, long: 6 }) },
     );
   });
 
@@ -123,7 +126,7 @@ describe('properties of the whole cluster', { timeout: 300_000 }, () => {
         }
         expect(copy.digest()).toBe(original.digest());
       }),
-      { numRuns: 6 },
+      { numRuns: bySuite({ ci: 2, long: 6 }) },
     );
   });
 
@@ -147,7 +150,7 @@ describe('properties of the whole cluster', { timeout: 300_000 }, () => {
         const digests = [go(continueFrom(moment)), go(original), go(continueFrom(moment))];
         expect(digests).toEqual(new Array(3).fill(go(untouched)));
       }),
-      { numRuns: 8 },
+      { numRuns: bySuite({ ci: 2, long: 8 }) },
     );
   });
 
@@ -165,7 +168,7 @@ describe('properties of the whole cluster', { timeout: 300_000 }, () => {
           for (const what of list) perform(cluster, what);
           cluster.advance(60_000);
         }),
-        { numRuns: 4 },
+        { numRuns: bySuite({ ci: 2, long: 4 }) },
       );
       expect(set).toHaveBeenCalled();
     } finally {
@@ -197,7 +200,7 @@ describe('properties of the whole cluster', { timeout: 300_000 }, () => {
         expect(fresh.size).toBeGreaterThan(0);
         expect(Object.fromEntries(mirror)).toEqual(Object.fromEntries(fresh));
       }),
-      { numRuns: 5 },
+      { numRuns: bySuite({ ci: 2, long: 5 }) },
     );
   });
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Looking never changes a cluster. Each random run is played twice, and somebody looks at one of the two all the time.
  *

@@ -1,5 +1,8 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { quoted } from '../os/shell/state.ts';
+import { sampleInCi } from './effort.ts';
 import { bench, CERTIFICATE, configMap, nginx, pod, service, variables } from './routes-bench.ts';
 
 const CONFIG = `
@@ -83,36 +86,38 @@ describe('a request has one result by every route', () => {
     `kubectl port-forward web ${PORTS.map((port) => `${10_000 + port}:${port}`).join(' ')} >/dev/null 2>&1 & sleep 1`,
   );
 
-  it.each(ACTIONS.map((action, n) => [...action, n] as const))(
-    '%s to port %d, %s, within %d s',
-    (scheme, port, path, seconds, said, complaint, n) => {
-      const curl = (place: string): string =>
-        `curl -skL -m ${seconds} -o /dev/null -w '%{http_code} ' ${scheme}://${place}${path}; echo $?`;
-      const routes: Record<string, string> = {
-        'a pod, by the Service': quoted(['kubectl', 'exec', 'client', '--', 'sh', '-c', curl(`web:${port}`)]),
-        'the pod itself': quoted(['kubectl', 'exec', 'web', '-c', 'main', '--', 'sh', '-c', curl(`localhost:${port}`)]),
-        'a node': quoted(['ssh', 'kind-worker', curl(`${host}:${port}`)]),
-        'a node, by its own node port': quoted(['ssh', 'kind-worker', curl(`localhost:${nodePortOf(port)}`)]),
-        'the laptop': curl(`kind-worker2:${nodePortOf(port)}`),
-        // kubectl ends when nobody listens in the pod.
-        ...(port !== 9 && { 'a forwarded port': `sleep 5; ${curl(`localhost:${10_000 + port}`)}` }),
-      };
-      for (const [route, line] of Object.entries(routes)) expect([route, run(line)]).toEqual([route, said]);
+  it.each(
+    sampleInCi(
+      ACTIONS.map((action, n) => [...action, n] as const),
+      4,
+    ),
+  )('%s to port %d, %s, within %d s', (scheme, port, path, seconds, said, complaint, n) => {
+    const curl = (place: string): string =>
+      `curl -skL -m ${seconds} -o /dev/null -w '%{http_code} ' ${scheme}://${place}${path}; echo $?`;
+    const routes: Record<string, string> = {
+      'a pod, by the Service': quoted(['kubectl', 'exec', 'client', '--', 'sh', '-c', curl(`web:${port}`)]),
+      'the pod itself': quoted(['kubectl', 'exec', 'web', '-c', 'main', '--', 'sh', '-c', curl(`localhost:${port}`)]),
+      'a node': quoted(['ssh', 'kind-worker', curl(`${host}:${port}`)]),
+      'a node, by its own node port': quoted(['ssh', 'kind-worker', curl(`localhost:${nodePortOf(port)}`)]),
+      'the laptop': curl(`kind-worker2:${nodePortOf(port)}`),
+      // kubectl ends when nobody listens in the pod.
+      ...(port !== 9 && { 'a forwarded port': `sleep 5; ${curl(`localhost:${10_000 + port}`)}` }),
+    };
+    for (const [route, line] of Object.entries(routes)) expect([route, run(line)]).toEqual([route, said]);
 
-      for (const name of [`own-${n}`, `other-${n}`]) {
-        const isReady = podNamed(name).status?.containerStatuses?.find((one) => one.name === 'main')?.ready;
-        expect([name, isReady]).toEqual([name, complaint === '']);
-        expect(warnings(name)).toMatch(complaint || /^$/);
-      }
+    for (const name of [`own-${n}`, `other-${n}`]) {
+      const isReady = podNamed(name).status?.containerStatuses?.find((one) => one.name === 'main')?.ready;
+      expect([name, isReady]).toEqual([name, complaint === '']);
+      expect(warnings(name)).toMatch(complaint || /^$/);
+    }
 
-      // Users follow no redirects.
-      if (/moved|loop/.test(path)) return;
-      const [tested] = cluster
-        .fork()
-        .testRequests([{ to: `${scheme}://${host}:${port}${path}`, from: 'Pod/default/client' }], seconds * 1000);
-      expect(tested?.status ?? 0).toBe(Number(said.slice(0, 3)));
-    },
-  );
+    // Users follow no redirects.
+    if (/moved|loop/.test(path)) return;
+    const [tested] = cluster
+      .fork()
+      .testRequests([{ to: `${scheme}://${host}:${port}${path}`, from: 'Pod/default/client' }], seconds * 1000);
+    expect(tested?.status ?? 0).toBe(Number(said.slice(0, 3)));
+  });
 
   it('goes to the proxy that a variable names', () => {
     const line = `for no in a ${host}; do no_proxy=$no http_proxy=127.0.0.1:9 curl -s -o /dev/null ${host}/ok; echo $?; done`;
@@ -150,7 +155,12 @@ describe('a command does the same however it is started', () => {
     pod('client', idle),
   );
 
-  it.each(SPELLINGS.map((spelling, n) => [spelling, n] as const))('%s', (spelling, n) => {
+  it.each(
+    sampleInCi(
+      SPELLINGS.map((spelling, n) => [spelling, n] as const),
+      3,
+    ),
+  )('%s', (spelling, n) => {
     for (const password of ['right', 'wrong']) {
       const command = ['sh', '-c', spelling.replace('%', password)];
       const name = (route: string): string => `${route}-${password}-${n}`;
@@ -176,40 +186,45 @@ describe('a command does the same however it is started', () => {
 describe('probes and hooks are as strict as the kubelet', () => {
   const probe = (httpGet: object): object => ({ readinessProbe: { httpGet, initialDelaySeconds: 9 } });
   const redirect = (to: string): string => `server { listen 80; return 301 ${to}; } server { listen 81; return 500; }`;
-  it.each([
-    [
-      'a redirect to HTTPS',
-      redirect('https://$host/'),
-      probe({ port: 80 }),
-      /Get "https:\/\/[\d.]+\/": dial tcp [\d.]+:443: connect: connection refused/,
-    ],
-    ['a redirect to another port', redirect('http://$host:81/'), probe({ port: 80 }), /statuscode: 500/],
-    [
-      'a redirect to another host',
-      redirect('https://example.com/'),
-      probe({ port: 80 }),
-      /^Readiness probe warning: Probe terminated redirects/,
-    ],
-    [
-      "the node's loopback",
-      'server { listen 80; return 200; }',
-      probe({ port: 80, host: '127.0.0.1' }),
-      /127.0.0.1:80: connect: connection refused/,
-    ],
-    [
-      "a Service's name",
-      'server { listen 80; return 200; }',
-      probe({ port: 80, host: 'kubernetes' }),
-      /lookup kubernetes: no such host/,
-    ],
-    [
-      'a variable',
-      '',
-      { env: variables({ A: '/nothing' }), readinessProbe: { exec: { command: ['cat', '$(A)'] } } },
-      /cat: \/nothing/,
-    ],
-    ['a TCP hook', '', { lifecycle: { postStart: { tcpSocket: { port: 80 } } } }, /PostStartHook failed/],
-  ])('%s', (_name, config, container, complaint) => {
+  it.each(
+    sampleInCi(
+      [
+        [
+          'a redirect to HTTPS',
+          redirect('https://$host/'),
+          probe({ port: 80 }),
+          /Get "https:\/\/[\d.]+\/": dial tcp [\d.]+:443: connect: connection refused/,
+        ],
+        ['a redirect to another port', redirect('http://$host:81/'), probe({ port: 80 }), /statuscode: 500/],
+        [
+          'a redirect to another host',
+          redirect('https://example.com/'),
+          probe({ port: 80 }),
+          /^Readiness probe warning: Probe terminated redirects/,
+        ],
+        [
+          "the node's loopback",
+          'server { listen 80; return 200; }',
+          probe({ port: 80, host: '127.0.0.1' }),
+          /127.0.0.1:80: connect: connection refused/,
+        ],
+        [
+          "a Service's name",
+          'server { listen 80; return 200; }',
+          probe({ port: 80, host: 'kubernetes' }),
+          /lookup kubernetes: no such host/,
+        ],
+        [
+          'a variable',
+          '',
+          { env: variables({ A: '/nothing' }), readinessProbe: { exec: { command: ['cat', '$(A)'] } } },
+          /cat: \/nothing/,
+        ],
+        ['a TCP hook', '', { lifecycle: { postStart: { tcpSocket: { port: 80 } } } }, /PostStartHook failed/],
+      ],
+      3,
+    ),
+  )('%s', (_name, config, container, complaint) => {
     const { start, warnings } = bench();
     start(nginx('web', config, container));
     expect(warnings('web')).toMatch(complaint);
@@ -247,14 +262,19 @@ it('psql logs in from a node and the laptop as it does from a pod', () => {
   }
 });
 
-it.each([
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
-  ['(exit 1) | (exit 2) | (exit 3) | true; echo ${PIPESTATUS[@]}', '1 2 3 0'],
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
-  ['echo a | grep b | cat; echo ${PIPESTATUS[@]}; false; echo ${PIPESTATUS[@]} ${PIPESTATUS[0]}', '0 1 0\n1 1'],
-  ['set -o pipefail; (exit 4) | (exit 5) | cat; echo $?', '5'],
-  ['{ time ! false; } 2>/dev/null; echo $?; { time ! true | true; } 2>/dev/null; echo $?', '0\n1'],
-])('the laptop and a pod agree with bash on %s', (script, said) => {
+it.each(
+  sampleInCi(
+    [
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
+      ['(exit 1) | (exit 2) | (exit 3) | true; echo ${PIPESTATUS[@]}', '1 2 3 0'],
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: it is the shell's.
+      ['echo a | grep b | cat; echo ${PIPESTATUS[@]}; false; echo ${PIPESTATUS[@]} ${PIPESTATUS[0]}', '0 1 0\n1 1'],
+      ['set -o pipefail; (exit 4) | (exit 5) | cat; echo $?', '5'],
+      ['{ time ! false; } 2>/dev/null; echo $?; { time ! true | true; } 2>/dev/null; echo $?', '0\n1'],
+    ],
+    2,
+  ),
+)('the laptop and a pod agree with bash on %s', (script, said) => {
   const { start, run } = bench();
   start(pod('shell', { image: 'debian', command: ['sleep', '9999'] }));
   expect([run(script), run(quoted(['kubectl', 'exec', 'shell', '--', 'bash', '-c', script]))]).toEqual([said, said]);

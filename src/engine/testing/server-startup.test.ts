@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { bench, configMap, nginx, pod, service, variables } from './routes-bench.ts';
 

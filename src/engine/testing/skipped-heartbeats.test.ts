@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Lease, Node } from '../../model/api/generated/types.ts';
 import { timeOf } from '../api/time.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** In a large cluster the timers of the nodes' Leases sleep. Every node must still be able to fail by itself. */
 import { describe, expect, it } from 'vitest';
 import type { Lease, Node } from '../../model/api/generated/types.ts';

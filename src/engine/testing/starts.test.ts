@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** A component is ready, and a pod starts, only when the real one would. */
 import { describe, expect, it } from 'vitest';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** A probe that keeps passing is skipped. Everything that follows from it must be as in a cluster that sends each one. */
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../model/api/generated/types.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Figure } from '../../model/figures/figure.ts';
@@ -79,7 +81,9 @@ button:
   - { label: Create, run: kubectl create configmap once }
 captions: { request lost: Requests fail. }`;
 
-it('an outage leaves time to react, and neither a hanging nor a failing command stops the figure', () => {
+it('an outage leaves time to react, and neither a hanging nor a failing command stops the figure', {
+  tags: 'long',
+}, () => {
   const run = runOf(OUTAGE);
   const outage = play(run, { button: 0 }, 8);
   expect(outage.elapsedMs).toBeLessThan(40_000);
@@ -93,7 +97,7 @@ it('an outage leaves time to react, and neither a hanging nor a failing command 
   expect(later.requests).toHaveLength(1);
 });
 
-it('a run that is rebuilt from its moment has the same pods, and finishes its actions', () => {
+it('a run that is rebuilt from its moment has the same pods, and finishes its actions', { tags: 'long' }, () => {
   const run = runOf(OUTAGE);
   const first = podsOf(run);
   play(run, { button: 1 }, 1);
@@ -114,13 +118,15 @@ it('a slider sets the rate of requests', () => {
   expect(run.cluster.users().some(({ isAsking }) => isAsking)).toBe(false);
 });
 
-it('each of several sliders that restart a figure has its own variable', () => {
+it('each of several sliders that restart a figure has its own variable', { tags: 'long' }, () => {
   const figure = figureOf(`prepare: kubectl create configmap c-$value-$size
 slider: [{ label: A, name: size, from: 1, to: 3 }, { label: B, from: 4, to: 6 }]`);
   expect(record(figure, { value: [2, 6] }).cluster.get('ConfigMap', 'default', 'c-6-2')).toBeDefined();
 });
 
-it('in a script, the first caption ends with the first action, and another with its condition', () => {
+it('in a script, the first caption ends with the first action, and another with its condition', {
+  tags: 'long',
+}, () => {
   const { frames } = record(
     figureOf(`show: [pods]
 run: [kubectl delete pod $pod, sleep 5, kubectl cordon $node, sleep 5, kubectl uncordon $node, sleep 5]
@@ -131,7 +137,7 @@ captions: { start: Nothing has happened., node cordoned: It is cordoned. }`),
   expect(frames.at(-1)?.caption).toMatch(/desired state/);
 });
 
-it('the check tells a button that needs another from one that never works', () => {
+it('the check tells a button that needs another from one that never works', { tags: 'long' }, () => {
   const { mistakes, remarks } = checkFigure(
     figureOf(`button:
   - { label: Remove, run: kubectl delete configmap a }

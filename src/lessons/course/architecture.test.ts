@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { bySuite } from '../../engine/testing/effort.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { feedbackFilesOf } from '../homework/feedback.ts';
 import { csvOf, type Row, rowsOf, withCorrections, withGrade } from '../homework/gradebook.ts';

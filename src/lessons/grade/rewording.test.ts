@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** In today's format, translating or rewording a lesson changes no mark. In format 1, each wording keeps its own. */
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Wrong fixes that were once praised, beside right ones that look much like them. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';

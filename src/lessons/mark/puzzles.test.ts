@@ -1,8 +1,11 @@
+// @module-tag slow
+
 /** The check of a lesson proves its own solution. These are the other answers that readers give to its puzzle. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
@@ -120,7 +123,7 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
   ],
 ];
 
-describe.each(PUZZLES)('the puzzle of %s', (name, seconds, attempts) => {
+describe.each(sampleInCi(PUZZLES, 1))('the puzzle of %s', (name, seconds, attempts) => {
   let start: SimulatedCluster;
   let tasks: readonly Task[] = [];
 

@@ -1,6 +1,9 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { filled, type Step } from '../../model/steps/steps.ts';
 import { History } from '../../runs/history/history.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
@@ -65,7 +68,7 @@ describe('a fix must last', () => {
   const task = { text: 'Repair api.', until, solution };
   const BY_HAND = 'kubectl set image pods -l app=api nginx=nginx:1.27';
 
-  it('in a goal', () => {
+  it('in a goal', { tags: 'long' }, () => {
     const lesson = builtIn('challenges/friday-release');
     const stops = lesson.stops.map((stop) => ({ ...stop, goal: stop.goal && { ...stop.goal, also: undefined } }));
     const friday = entered({ ...lesson, stops });
@@ -92,7 +95,7 @@ describe('a fix must last', () => {
       expect(outcomeOf(entered(lessonWith({ prepare, tasks: [{ ...task, ...other }] })), BY_HAND)).toBe('passes');
   });
 
-  it('in a pod that makes calls of its own', () => {
+  it('in a pod that makes calls of its own', { tags: 'long' }, () => {
     const calling = [
       'kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80',
       `kubectl create deployment api --image=busybox:1.36 -- sh -c 'while true; do wget -qO- web; sleep 2; done'`,
@@ -107,7 +110,7 @@ describe('a fix must last', () => {
     expect(outcomeOf(stop, 'kubectl label pods -l app=api tier=back')).toBe('relapse');
   });
 
-  it('and the reader is not blamed for the pods that were deleted to show that', () => {
+  it('and the reader is not blamed for the pods that were deleted to show that', { tags: 'long' }, () => {
     const always = [{ holds: { pods: 'app=api', are: 'old' }, broken: 'You have deleted the pod.' }];
     const tasks = [{ ...task, always, lasts: true }];
     const [start, stopData] = entered(lessonWith({ prepare: [...prepare, 'sleep 5'], tasks }));
@@ -144,7 +147,7 @@ describe('the whole attempt counts', () => {
     expect(outcomeOf(stop, 'kubectl apply -f budget.yaml', drain('kind-worker2'))).toBe('passes');
   });
 
-  it('a gap that nobody has looked at is found, and a rewind forgets it', () => {
+  it('a gap that nobody has looked at is found, and a rewind forgets it', { tags: 'long' }, () => {
     const stop = entered(builtIn('advanced/drains'), 4);
     expect(outcomeOf(stop, 'kubectl cordon kind-worker', 'kubectl rollout restart deployment shop')).toBe('passes');
     const [start, stopData] = stop;
@@ -156,7 +159,7 @@ describe('the whole attempt counts', () => {
     expect(mark()).toEqual({ isDone: false });
   });
 
-  it('a task that was done too early has to be done again', () => {
+  it('a task that was done too early has to be done again', { tags: 'long' }, () => {
     const stop = entered(builtIn('basics/volumes'), 3);
     const [edit = [], claim = [], save = [], replace = []] =
       stop[1].stop.tasks?.map(({ solution }) => [...solution, 'sleep 20']) ?? [];
@@ -172,37 +175,42 @@ describe('the whole attempt counts', () => {
   });
 });
 
-it.each([
-  {
-    text: 'Give api a Service that answers on port 80.',
-    until: { reaches: 'Service/default/api', from: 'kind-worker' },
-    solution: ['kubectl expose deployment api --port=80'],
-    lazy: 'kubectl expose deployment api --port=8080 --target-port=80',
-    unusual: 'kubectl create service nodeport api --tcp=81:81,80:80',
-  },
-  {
-    text: 'Empty kind-worker2, so that no new pods land there.',
-    until: [
-      { objects: 'Node/kind-worker2', where: { 'spec.unschedulable': true } },
-      { pods: 'app=api', node: 'kind-worker2', count: 0 },
-      { pods: 'app=api', are: 'ready', count: 3 },
-      { stoppedApps: 'all', count: 0 },
+it.each(
+  sampleInCi(
+    [
+      {
+        text: 'Give api a Service that answers on port 80.',
+        until: { reaches: 'Service/default/api', from: 'kind-worker' },
+        solution: ['kubectl expose deployment api --port=80'],
+        lazy: 'kubectl expose deployment api --port=8080 --target-port=80',
+        unusual: 'kubectl create service nodeport api --tcp=81:81,80:80',
+      },
+      {
+        text: 'Empty kind-worker2, so that no new pods land there.',
+        until: [
+          { objects: 'Node/kind-worker2', where: { 'spec.unschedulable': true } },
+          { pods: 'app=api', node: 'kind-worker2', count: 0 },
+          { pods: 'app=api', are: 'ready', count: 3 },
+          { stoppedApps: 'all', count: 0 },
+        ],
+        solution: ['kubectl drain kind-worker2 --ignore-daemonsets'],
+        lazy: 'kubectl cordon kind-worker2; kubectl delete pods -l app=api',
+        unusual: 'kubectl taint node kind-worker2 disk=new:NoExecute',
+      },
+      {
+        text: 'Create web with nginx:1.28.',
+        until: {
+          objects: 'Deployment/web',
+          where: { 'status.readyReplicas': 1, 'spec.template.spec.containers.0.image': 'nginx:1.28' },
+        },
+        solution: ['kubectl create deployment web --image=nginx:1.28'],
+        lazy: 'kubectl create deploy web --image=nginx:1.27; sleep 9; kubectl rollout pause deploy web; kubectl set image deploy web nginx=nginx:1.28',
+        unusual: 'kubectl create deploy web --image=nginx:1.28; sleep 1; kubectl rollout pause deploy web',
+      },
     ],
-    solution: ['kubectl drain kind-worker2 --ignore-daemonsets'],
-    lazy: 'kubectl cordon kind-worker2; kubectl delete pods -l app=api',
-    unusual: 'kubectl taint node kind-worker2 disk=new:NoExecute',
-  },
-  {
-    text: 'Create web with nginx:1.28.',
-    until: {
-      objects: 'Deployment/web',
-      where: { 'status.readyReplicas': 1, 'spec.template.spec.containers.0.image': 'nginx:1.28' },
-    },
-    solution: ['kubectl create deployment web --image=nginx:1.28'],
-    lazy: 'kubectl create deploy web --image=nginx:1.27; sleep 9; kubectl rollout pause deploy web; kubectl set image deploy web nginx=nginx:1.28',
-    unusual: 'kubectl create deploy web --image=nginx:1.28; sleep 1; kubectl rollout pause deploy web',
-  },
-])('homework of format 1 is marked as its text means it: $text', ({ lazy, unusual, ...task }) => {
+    1,
+  ),
+)('homework of format 1 is marked as its text means it: $text', ({ lazy, unusual, ...task }) => {
   const earns = (line: string, isStrict: boolean): boolean | undefined => {
     const lesson = lessonWith(
       { prepare: ['kubectl create deployment api --image=nginx:1.27 --replicas=3'], tasks: [task] },

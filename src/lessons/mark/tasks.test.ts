@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { createCluster } from '../../engine/cluster.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The challenges as cases for the diagnosis, each with a cause that its author knows. */
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';

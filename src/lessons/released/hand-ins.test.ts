@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The expected marks of rules 1 to 3 are those that the releases themselves have given for this work. */
 
 import { readFileSync } from 'node:fs';

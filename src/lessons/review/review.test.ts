@@ -1,3 +1,6 @@
+// @module-tag slow
+// @module-tag first
+
 import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
@@ -47,7 +50,9 @@ it('an answer that a restarted scheduler makes false is found, unless it stays d
   expect(doubtsIn([stop({ stay: true })])).toEqual([]);
 });
 
-it('a task that is easier without the one before it is found, also across the stops of homework', () => {
+it('a task that is easier without the one before it is found, also across the stops of homework', {
+  tags: 'long',
+}, () => {
   expect(doubtsIn([{ name: 'Both', tasks: [deploy, drain] }])).toEqual(['out-of-order 0 tasks[1].until']);
   expect(doubtsIn([{ name: 'Both', tasks: [deploy, { ...drain, afterPrevious: true }] }])).toEqual([]);
   const steps = [deploy, drain].map((task) => ({ name: task.text, tasks: [task] }));
@@ -66,7 +71,9 @@ it('a task that is passed by a part of its solution, or by waiting, is found', (
   expect(doubtsIn([{ name: 'Wait', tasks: [started, waited] }])).toEqual(['idle 0 tasks[1].until']);
 });
 
-it('homework that wrong work passes gets conditions that catch it, whatever names a student has', () => {
+it('homework that wrong work passes gets conditions that catch it, whatever names a student has', {
+  tags: 'long',
+}, () => {
   const written = (until: readonly string[]): string => `lesson: 2
 title: Loose
 cluster: { workers: 2 }
@@ -101,7 +108,9 @@ stops:
   expect(doubtsOf(suggested)).toEqual({ doubts: [] });
 });
 
-it('a Service that never answers, a cordon and a grant of everything get conditions that catch them', () => {
+it('a Service that never answers, a cordon and a grant of everything get conditions that catch them', {
+  tags: 'long',
+}, () => {
   const tasks = [
     { text: 'Expose.', until: { objects: 'Service/web' }, solution: ['kubectl expose deployment web --port=80'] },
     { ...drain, until: cordoned },
@@ -122,7 +131,7 @@ it('a Service that never answers, a cordon and a grant of everything get conditi
   ]);
 });
 
-it('a suggested condition keeps the variables of earlier stops, and is accepted', () => {
+it('a suggested condition keeps the variables of earlier stops, and is accepted', { tags: 'long' }, () => {
   const doubtsOf = (until: string) => {
     const lesson = lessonOf(`lesson: 2
 title: Lab
@@ -146,7 +155,9 @@ stops:
   expect(doubtsOf(tighter)).toEqual([]);
 });
 
-it('a task is not made to depend on earlier work that it does not name, and one that does is found', () => {
+it('a task is not made to depend on earlier work that it does not name, and one that does is found', {
+  tags: 'long',
+}, () => {
   const stops = (until: object) => [
     { name: 'Deploy', tasks: [deploy] },
     { name: 'Drain', prepare: [CREATE.replace('web', 'api')], tasks: [{ ...drain, until }] },
@@ -161,7 +172,7 @@ it('a task is not made to depend on earlier work that it does not name, and one 
   expect(doubtsIn(stops([...drain.until, ...running, drained]), true)).toEqual(['dependent 1 tasks[0].until']);
 });
 
-it('a number of pods is not asked for twice, and a drain cannot be done by hand', () => {
+it('a number of pods is not asked for twice, and a drain cannot be done by hand', { tags: 'long' }, () => {
   const doubtsOf = (until: unknown) => {
     const stops = [{ name: 'Both', tasks: [deploy, { ...drain, until }] }];
     const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
@@ -172,7 +183,9 @@ it('a number of pods is not asked for twice, and a drain cannot be done by hand'
   expect(doubtsOf(until)).toEqual([]);
 });
 
-it('the condition that is suggested for a drain holds against a dry run and against removing the app first', () => {
+it('the condition that is suggested for a drain holds against a dry run and against removing the app first', {
+  tags: 'long',
+}, () => {
   const lessonWith = (until: unknown) => {
     const stops = [deploy, { ...drain, until }].map((task) => ({ name: task.text, tasks: [task] }));
     return lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
@@ -193,7 +206,9 @@ it('the condition that is suggested for a drain holds against a dry run and agai
   expect(isDrainedBy(`kubectl scale deployment web --replicas=0; ${solution}`)).toBe(false);
 });
 
-it('a task that looks only at the terminal is made to ask for the result, and for the app that it is about', () => {
+it('a task that looks only at the terminal is made to ask for the result, and for the app that it is about', {
+  tags: 'long',
+}, () => {
   const tasks = [
     { text: 'Scale.', until: { output: 'web scaled' }, solution: ['kubectl scale deployment web --replicas=2'] },
     { text: 'Store.', until: { output: 'configmap/a' }, solution: ['kubectl create configmap a -o name'] },
@@ -224,12 +239,12 @@ it('a solution may look into a container', () => {
   expect(doubtsIn([{ name: 'Look', prepare: [CREATE, { wait: deploy.until }], tasks: [task] }])).toEqual([]);
 });
 
-it('our own lab is fair', () => {
+it('our own lab is fair', { tags: 'long' }, () => {
   const lesson = lessonAt('src/lessons/course/lectures/architecture-lab.yaml');
   expect(reviewOf({ lesson, isHomework: true })).toEqual({ doubts: [] });
 });
 
-it('our lab gives no points for a forged status, or for labelling each node in turn', () => {
+it('our lab gives no points for a forged status, or for labelling each node in turn', { tags: 'long' }, () => {
   const lab = lessonAt('src/lessons/course/lectures/architecture-lab.yaml');
   const stops = lab.stops.filter(({ name }) => name === 'First repair');
   const lesson = { ...lab, stops, vary: { ...lab.vary, node: ['kind-worker2'] } };
@@ -251,7 +266,7 @@ it('a task is doubted if its text asks for another number than its condition', (
   ]);
 });
 
-it('a repair has to require the stopped component, which its picture does not give away', () => {
+it('a repair has to require the stopped component, which its picture does not give away', { tags: 'long' }, () => {
   const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
   const lessonWith = (until: unknown) => {
     const prepare = [`ssh kind-control-plane mv ${manifest} /root/x`, 'sleep 5', CREATE];

@@ -1,6 +1,9 @@
+// @module-tag slow
+
 import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { loadAllParts } from '../../engine/parts.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { findingsInFairness } from '../../server/commands/lesson-findings.ts';
 import type { Doubt } from '../format/calls.ts';
 import { lessonOf } from '../homework/test-example.ts';
@@ -31,52 +34,57 @@ const EXPOSE = {
   solution: ['kubectl expose deployment api --port=80'],
 };
 
-it.each([
-  { passed: ['pods-edited', 'imitated'], prepare: BROKEN, until: READY, solution: [REPAIR] },
-  {
-    passed: ['pods-edited', 'endpoints-forced'],
-    prepare: `${CREATE}; kubectl expose deployment api --port=80 --selector=app=typo`,
-    until: { endpoints: 'api' },
-    solution: ['kubectl set selector service api app=api'],
-  },
-  {
-    passed: ['pinned', 'pods-copied', 'unprotected'],
-    prepare: `kubectl taint nodes --all own:NoSchedule; ${CREATE}`,
-    until: READY,
-    solution: [patched({}, { tolerations: [{ key: 'own', operator: 'Exists' }] })],
-  },
-  {
-    passed: ['file-written'],
-    prepare: `${CREATE}; kubectl create configmap look --from-literal=colour=teal`,
-    until: { file: '/look/colour', in: 'app=api', contains: 'teal' },
-    solution: [
-      patched(
-        { volumeMounts: [{ name: 'a', mountPath: '/look' }] },
-        { volumes: [{ name: 'a', configMap: { name: 'look' } }] },
-      ),
+it.each(
+  sampleInCi(
+    [
+      { passed: ['pods-edited', 'imitated'], prepare: BROKEN, until: READY, solution: [REPAIR] },
+      {
+        passed: ['pods-edited', 'endpoints-forced'],
+        prepare: `${CREATE}; kubectl expose deployment api --port=80 --selector=app=typo`,
+        until: { endpoints: 'api' },
+        solution: ['kubectl set selector service api app=api'],
+      },
+      {
+        passed: ['pinned', 'pods-copied', 'unprotected'],
+        prepare: `kubectl taint nodes --all own:NoSchedule; ${CREATE}`,
+        until: READY,
+        solution: [patched({}, { tolerations: [{ key: 'own', operator: 'Exists' }] })],
+      },
+      {
+        passed: ['file-written'],
+        prepare: `${CREATE}; kubectl create configmap look --from-literal=colour=teal`,
+        until: { file: '/look/colour', in: 'app=api', contains: 'teal' },
+        solution: [
+          patched(
+            { volumeMounts: [{ name: 'a', mountPath: '/look' }] },
+            { volumes: [{ name: 'a', configMap: { name: 'look' } }] },
+          ),
+        ],
+      },
+      {
+        passed: ['deleted', 'scaled', 'unprotected'],
+        prepare: `${CREATE} --replicas=0; ${probing('/missing')}; sleep 1; kubectl scale deployment api --replicas=1`,
+        until: { pods: 'app=api', are: 'unready', count: 0 },
+        solution: [probing('/')],
+      },
+      {
+        passed: ['pods-deleted'],
+        prepare: `${CREATE} --replicas=2`,
+        until: [{ ...READY, count: 2, node: 'kind-worker2' }],
+        solution: ['kubectl drain kind-worker --ignore-daemonsets'],
+      },
+      {
+        passed: ['granted', 'overgranted'],
+        prepare: 'kubectl create role reader --verb=list --resource=pods',
+        text: 'Let ada list pods, and nothing else.',
+        until: { can: 'list pods', as: 'ada' },
+        solution: ['kubectl create rolebinding ada --role=reader --user=ada'],
+      },
+      { passed: ['port'], prepare: CREATE, ...EXPOSE },
     ],
-  },
-  {
-    passed: ['deleted', 'scaled', 'unprotected'],
-    prepare: `${CREATE} --replicas=0; ${probing('/missing')}; sleep 1; kubectl scale deployment api --replicas=1`,
-    until: { pods: 'app=api', are: 'unready', count: 0 },
-    solution: [probing('/')],
-  },
-  {
-    passed: ['pods-deleted'],
-    prepare: `${CREATE} --replicas=2`,
-    until: [{ ...READY, count: 2, node: 'kind-worker2' }],
-    solution: ['kubectl drain kind-worker --ignore-daemonsets'],
-  },
-  {
-    passed: ['granted', 'overgranted'],
-    prepare: 'kubectl create role reader --verb=list --resource=pods',
-    text: 'Let ada list pods, and nothing else.',
-    until: { can: 'list pods', as: 'ada' },
-    solution: ['kubectl create rolebinding ada --role=reader --user=ada'],
-  },
-  { passed: ['port'], prepare: CREATE, ...EXPOSE },
-])('$passed is found, and the suggestion rules it out', ({ passed, prepare, ...given }) => {
+    3,
+  ),
+)('$passed is found, and the suggestion rules it out', ({ passed, prepare, ...given }) => {
   const stopWith = (more: unknown): object => ({
     prepare: [prepare, 'sleep 10'],
     tasks: [Object.assign({ text: 'Repair api.' }, given, more)],
@@ -100,7 +108,7 @@ it('another order is wrong only if it ends differently', () => {
   expect(doubtsIn({ tasks: [first, labelling('team', 'blue')] })).toEqual([]);
 });
 
-it('deleting is right where the solution deletes', () => {
+it('deleting is right where the solution deletes', { tags: 'long' }, () => {
   const task = {
     text: 'Remove api.',
     until: { pods: 'app=api', count: 0 },
@@ -118,16 +126,23 @@ const examTask = {
   checks: [{ text: 'Ready', until: READY }],
 };
 
-it.each([
-  ['a goal', { goal: { ...repair, until: READY, hints: ['Look.', 'Think.', 'Act.'].map((text) => ({ text })) } }],
-  ['an exam', { exam: { minutes: 10, pass: 50, tasks: [examTask] } }],
-])('an edited pod passes %s, unless the marking is strict', (_, exercise) => {
+it.each(
+  sampleInCi(
+    [
+      ['a goal', { goal: { ...repair, until: READY, hints: ['Look.', 'Think.', 'Act.'].map((text) => ({ text })) } }],
+      ['an exam', { exam: { minutes: 10, pass: 50, tasks: [examTask] } }],
+    ],
+    1,
+  ),
+)('an edited pod passes %s, unless the marking is strict', (_, exercise) => {
   const stop = { prepare: [BROKEN, 'sleep 10'], ...exercise };
   expect(passedIn(doubtsIn(stop))).toContain('pods-edited');
   expect(passedIn(doubtsIn(stop, 'strict'))).not.toContain('pods-edited');
 });
 
-it('homework without strict marking gets a warning with the commands and the remedy, and does not fail', () => {
+it('homework without strict marking gets a warning with the commands and the remedy, and does not fail', {
+  tags: 'long',
+}, () => {
   expect(findingsInFairness(textWith({ prepare: [CREATE, 'sleep 10'], tasks: [EXPOSE] }), {}, true)).toMatchObject([
     { level: 'warning', what: expect.stringMatching(/--port=81.*marking: strict.*port: 80/s) },
   ]);

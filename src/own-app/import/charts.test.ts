@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { pastJobsIn } from '../../model/apps/past-jobs.ts';
 import type { ImportPlan } from '../../model/import/protocol.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
 import { brokenCalls } from '../../model/apps/broken-calls.ts';

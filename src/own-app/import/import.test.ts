@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { pathsToRead } from '../shared/repository-files.ts';
 import { planImport } from './plan.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import type { Pod } from '../../model/api/generated/types.ts';

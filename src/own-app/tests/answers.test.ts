@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { GIB, sizeFor, sumOf } from '../../model/machines/node-sizes.ts';
 import { binding, role } from '../../scene/close-ups/ideas/access/attempt.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** One wrong line in a pull request must not pass because something was assumed in its place. */
 
 import { expect, it } from 'vitest';

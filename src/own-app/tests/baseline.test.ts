@@ -1,3 +1,6 @@
+// @module-tag slow
+// @module-tag first
+
 /** `--baseline`, as a check of pull requests uses it. */
 
 import { expect, it } from 'vitest';
@@ -44,16 +47,16 @@ it.each([
   [web(), 'leads to a Service that no longer exists'],
   [web({ service: {} }) + app('cart'), 'web is no longer published'],
   [web() + app('cart', { container: { resources: { requests: { cpu: '64' } } } }), 'cart has 0 of 1 pod ready'],
-])('says what got worse: %#', async (after, said) => {
+])('says what got worse: %#', { tags: 'long' }, async (after, said) => {
   expect(await compared(SHOP, after)).toMatchObject(ended(1, said));
 });
 
-it('leads with a drain that never ends, although another workload was down for a while', async () => {
+it('leads with a drain that never ends, although another workload was down for a while', { tags: 'long' }, async () => {
   const { out } = await drilled(app('mail') + app('cart') + budget('cart', 1), { only: 'drain' });
   expect(out).toMatch(/A drain +The drain has not finished/);
 });
 
-it('fails if a workload is scaled to zero, unless that is confirmed', async () => {
+it('fails if a workload is scaled to zero, unless that is confirmed', { tags: 'long' }, async () => {
   const [before, after] = [1, 0].map((replicas) => app('web') + app('mail', { replicas })) as [string, string];
   const both = { only: 'rollout', workers: 1 };
   expect(await compared(before, after, {}, both)).toMatchObject(ended(1, 'mail now has replicas: 0'));
@@ -61,14 +64,16 @@ it('fails if a workload is scaled to zero, unless that is confirmed', async () =
   expect([code, out.includes('Scaled to zero since'), out.includes('Gone since')]).toEqual([0, true, false]);
 });
 
-it('fails if a StatefulSet is renamed, and so gets new claims', async () => {
+it('fails if a StatefulSet is renamed, and so gets new claims', { tags: 'long' }, async () => {
   const printed = await compared(DB, DB.replaceAll('"db"', '"store"'), {}, { only: 'rollout', workers: 1 });
   expect(printed).toMatchObject(
     ended(1, 'now mounts the claim data-store-0 at /data, where db had the claim data-db-0'),
   );
 });
 
-it('fails if a known server is given another directory of its volume, and passes if only the mount moves', async () => {
+it('fails if a known server is given another directory of its volume, and passes if only the mount moves', {
+  tags: 'long',
+}, async () => {
   const postgres = (mountPath: string, directory: string): string => {
     const env = [
       { name: 'POSTGRES_PASSWORD', value: 'x' },
@@ -88,20 +93,20 @@ it('fails if a known server is given another directory of its volume, and passes
   expect((await compared(before, postgres('/srv', '/one'), {}, both)).code).toBe(0);
 });
 
-it('notices a second obstacle to a drain that is stuck already', async () => {
+it('notices a second obstacle to a drain that is stuck already', { tags: 'long' }, async () => {
   const before = SHOP + budget('cart', 1);
   const printed = await compared(before, before + budget('web', 2), {}, { only: 'drain', workers: 1, rate: 1 });
   expect(printed).toMatchObject(ended(1, 'it now gets stuck on web'));
 });
 
-it('does not pass a new path in the probe of an unknown image', async () => {
+it('does not pass a new path in the probe of an unknown image', { tags: 'long' }, async () => {
   const probing = (path: string): string =>
     app('web', { container: { readinessProbe: { httpGet: { path, port: 8080 } } } });
   const printed = await compared(probing('/health'), probing('/healthz'), {}, { only: 'rollout' });
   expect(printed).toMatchObject(ended(2, 'now asks for /healthz'));
 });
 
-it('reports an improvement and a new workload, and passes', async () => {
+it('reports an improvement and a new workload, and passes', { tags: 'long' }, async () => {
   const after = web() + app('cart', { replicas: 2, container: GRACEFUL }) + app('mail', { role: 'worker' });
   const { code, out } = await compared(SHOP, after, { format: 'json' });
   const { better, notes } = JSON.parse(out).check.baseline;
@@ -112,14 +117,14 @@ it('reports an improvement and a new workload, and passes', async () => {
   ]);
 });
 
-it('compares a renamed workload with the one that is gone', async () => {
+it('compares a renamed workload with the one that is gone', { tags: 'long' }, async () => {
   const renamed = (shape: object): string => web({ calls: 'basket' }) + app('basket', shape);
   expect(await compared(SHOP, renamed({}))).toMatchObject({ code: 0 });
   const recreated = renamed({ spec: { strategy: { type: 'Recreate' } } });
   expect(await compared(SHOP, recreated)).toMatchObject(ended(1, 'basket is rolled out'));
 });
 
-it('does not pass a new question, or a moved port of which no file says who uses it', async () => {
+it('does not pass a new question, or a moved port of which no file says who uses it', { tags: 'long' }, async () => {
   const withSecret = web({ container: { ...GRACEFUL, envFrom: [{ secretRef: { name: 'keys' } }] } }) + app('cart');
   expect(await compared(SHOP, withSecret)).toMatchObject(ended(2, '--confirm Secret/keys'));
   const shopOn = (port: number): string =>
@@ -129,7 +134,7 @@ it('does not pass a new question, or a moved port of which no file says who uses
   expect(await compared(shopOn(8080), shopOn(80), { call: ['web=cart:80'] }, both)).toMatchObject({ code: 0 });
 });
 
-it('notices that a volume is gone, even if the star then calls the workload stateless', async () => {
+it('notices that a volume is gone, even if the star then calls the workload stateless', { tags: 'long' }, async () => {
   const before = DB.replaceAll('"kube-orrery/role":"stateful"', '');
   const after = app('db', { kind: 'StatefulSet', spec: { serviceName: 'db' } });
   const printed = await compared(before, after, {}, { only: 'rollout', role: ['*=stateless'] });

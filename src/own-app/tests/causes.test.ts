@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { answerOf, type Drilled, detailsOf, drilled } from '../../testing/drills.ts';
 import { type Finding, findingsOf } from '../report/findings.ts';

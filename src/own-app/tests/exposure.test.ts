@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { answerOf, detailsOf, drilled } from '../../testing/drills.ts';
 import { warningsOf } from '../report/warnings.ts';

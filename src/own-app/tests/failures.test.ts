@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { inReplay } from '../../headless/pictures.ts';
 import { IN_CLOUD } from '../../model/drill/protocol.ts';
@@ -39,7 +41,7 @@ describe('a drill', () => {
     });
   });
 
-  it('reports a drain that a budget blocks, although it loses no request', async () => {
+  it('reports a drain that a budget blocks, although it loses no request', { tags: 'long' }, async () => {
     const text = app('web', { isEntrance: true, replicas: 2, container: GRACEFUL }) + budget('web', 2);
     const report = await drilled(text, { kinds: ['drain'], perSecond: 1 });
     const { worst, say, remedies } = report;
@@ -104,7 +106,7 @@ describe('a drill', () => {
     ['200m', 'spare', 'good'],
     ['1', 'yes', 'good'],
     ['2', 'no', 'warn'],
-  ])('says whether three pods of %s CPUs fit', async (cpu, onSmallNodes, tone) => {
+  ])('says whether three pods of %s CPUs fit', { tags: 'long' }, async (cpu, onSmallNodes, tone) => {
     const container = { resources: { requests: { cpu, memory: '64Mi' } } };
     const report = await drilled(app('web', { replicas: 3, container }), { kinds: [] }, { workers: 3 });
     expect(report.survey.fit.onSmallNodes).toBe(onSmallNodes);
@@ -131,7 +133,9 @@ describe('a drill', () => {
     expect(await drilled(huge, {})).toMatchObject({ survey: { obstacle: 'failing' }, rows: [] });
   });
 
-  it('names a size of node on which the app does fit, and counts the replicas that were never created', async () => {
+  it('names a size of node on which the app does fit, and counts the replicas that were never created', {
+    tags: 'long',
+  }, async () => {
     const container = { resources: { requests: { cpu: '5', memory: '1Gi' } } };
     const text = app('web') + app('db', { kind: 'StatefulSet', replicas: 3, container, spec: { serviceName: 'db' } });
     const { survey } = await drilled(text, { kinds: [] });
@@ -140,7 +144,9 @@ describe('a drill', () => {
     expect(larger.survey.unready).toEqual([]);
   });
 
-  it('counts every gap of a rollout, however short and without requests, and says the same finding once', async () => {
+  it('counts every gap of a rollout, however short and without requests, and says the same finding once', {
+    tags: 'long',
+  }, async () => {
     const spec = { strategy: { type: 'Recreate' } };
     const text = [
       ...[app('a', { spec }), app('mail-worker', { spec }), app('unprobed'), app('fine', { container: GRACEFUL })],
@@ -167,7 +173,7 @@ describe('a drill', () => {
     expect(slow.fine).toBeUndefined();
   });
 
-  it('warns of a Service that nobody is known to call, until the reader adds the call', async () => {
+  it('warns of a Service that nobody is known to call, until the reader adds the call', { tags: 'long' }, async () => {
     const text = app('web') + app('cart');
     const order = { kinds: [], entrances: ['Service/default/web'] };
     expect((await drilled(text, order)).survey.uncalled).toEqual(['Deployment/default/cart']);
@@ -175,7 +181,7 @@ describe('a drill', () => {
     expect((await drilled(text, { ...order, addedCalls })).survey).toMatchObject({ uncalled: [], unreached: [] });
   });
 
-  it('plays the loss of each zone, without a call that is turned off', async () => {
+  it('plays the loss of each zone, without a call that is turned off', { tags: 'long' }, async () => {
     const calls = { 'Deployment/default/web>Service/default/cart': false };
     const order = { kinds: ['zone'], perSecond: 2, calls, skipsRemedies: true } as const;
     const report = await drilled(SHOP, order, { zones: ['a', 'b'] });
@@ -189,7 +195,7 @@ describe('a drill', () => {
     expect(worst.seconds.length).toBeLessThan(100);
   });
 
-  it('ranks lost data first, also without users, and only where the run has lost it', async () => {
+  it('ranks lost data first, also without users, and only where the run has lost it', { tags: 'long' }, async () => {
     const mounted = (path: string, volume: object, image?: string) => ({
       container: { volumeMounts: [{ name: 'files', mountPath: path }], ...(image && { image }) },
       pod: { volumes: [{ name: 'files', ...volume }] },
@@ -211,7 +217,7 @@ describe('a drill', () => {
     expect(alone.rows.map(({ dataLost }) => dataLost[0]?.place)).toEqual(['emptyDir', 'container', ...Array(3)]);
   });
 
-  it('does not charge the app for DNS pods that have started on one node', async () => {
+  it('does not charge the app for DNS pods that have started on one node', { tags: 'long' }, async () => {
     const text =
       app('web', { isEntrance: true, kind: 'DaemonSet', spec: { replicas: undefined }, calls: 'cart' }) +
       app('cart', { replicas: 2 });
@@ -219,7 +225,7 @@ describe('a drill', () => {
     expect(rows.map(({ seconds }) => seconds.length < 120)).toEqual([true, true]);
   });
 
-  it('leaves side tools aside, and opens a run with the users whose requests fail', async () => {
+  it('leaves side tools aside, and opens a run with the users whose requests fail', { tags: 'long' }, async () => {
     const service = { type: 'LoadBalancer' };
     const text =
       app('web', { service, calls: 'scanner' }) +

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** An address or a policy that breaks a call never passes, wherever the call is written, and nothing else is blamed. */
 
 import { expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Remedy } from '../../model/drill/protocol.ts';
 import { lostIn } from '../../model/drill/rows.ts';

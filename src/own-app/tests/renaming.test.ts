@@ -1,7 +1,11 @@
+// @module-tag slow
+// @module-tag first
+
 /** Names say nothing about a workload, so no result may depend on them. */
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { type DrillArguments, run as drill } from '../../server/commands/drill.ts';
 import { run as render } from '../../server/commands/render.ts';
 import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
@@ -62,13 +66,19 @@ const inOwnFolders = (names: Names): Files =>
 it.each([
   ['one file', inOneFile],
   ['folders that are renamed too', inOwnFolders],
-])('renaming an app in %s changes no verdict, number, arrow or exit code', { timeout: 240_000 }, async (_, filesOf) => {
-  const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir', 'wood'], filesOf);
-  expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#4']));
-  expect(plain).toContainEqual(expect.stringMatching(/ lostRequests [1-9]/));
-  // These names suggest roles, and sort in the opposite order.
-  expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'nginx-gateway'], filesOf)).toEqual(plain);
-});
+])(
+  'renaming an app in %s changes no verdict, number, arrow or exit code',
+  { tags: 'long', timeout: 240_000 },
+  async (_, filesOf) => {
+    const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir', 'wood'], filesOf);
+    expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#4']));
+    expect(plain).toContainEqual(expect.stringMatching(/ lostRequests [1-9]/));
+    // These names suggest roles, and sort in the opposite order.
+    expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'nginx-gateway'], filesOf)).toEqual(
+      plain,
+    );
+  },
+);
 
 const checked = (files: Files, flags: Partial<DrillArguments> = {}): Promise<Printed> =>
   printedBy(() =>
@@ -92,28 +102,38 @@ const webWith = (variables: Record<string, string>): string =>
 /** Its annotation keeps the drill from asking who calls it. */
 const CART = app('cart', { ...RECREATED, isEntrance: false });
 
-it.each<[Record<string, string>, Partial<DrillArguments>, number]>([
-  [{ CART_HOST: 'cart' }, {}, 1],
-  [{ PEER: 'cart' }, {}, 2],
-  [{ PEER: 'cart' }, { call: ['web=cart'] }, 1],
-  [{ PEER: 'cart' }, { 'hide-call': ['web=cart'] }, 0],
-  [{ CART_URL: 'http://cart', USE_CART: 'false' }, {}, 2],
-  [{ PEER: 'absent:8080' }, {}, 2],
-  [{ PEER_SERVER: 'absent' }, {}, 2],
-  [{ ORIGIN: 'http://absent' }, {}, 2],
-  [{ ORIGIN: 'http://absent' }, { 'hide-call': ['web=absent'] }, 0],
-])('no name of a variable passes a check: %j with %j gives %d', async (variables, flags, code) => {
+it.each(
+  sampleInCi<[Record<string, string>, Partial<DrillArguments>, number]>(
+    [
+      [{ CART_HOST: 'cart' }, {}, 1],
+      [{ PEER: 'cart' }, {}, 2],
+      [{ PEER: 'cart' }, { call: ['web=cart'] }, 1],
+      [{ PEER: 'cart' }, { 'hide-call': ['web=cart'] }, 0],
+      [{ CART_URL: 'http://cart', USE_CART: 'false' }, {}, 2],
+      [{ PEER: 'absent:8080' }, {}, 2],
+      [{ PEER_SERVER: 'absent' }, {}, 2],
+      [{ ORIGIN: 'http://absent' }, {}, 2],
+      [{ ORIGIN: 'http://absent' }, { 'hide-call': ['web=absent'] }, 0],
+    ],
+    2,
+  ),
+)('no name of a variable passes a check: %j with %j gives %d', async (variables, flags, code) => {
   const printed = await checked({ 'k8s/app.yaml': webWith(variables) + CART }, flags);
   expect(printed.code).toBe(code);
   expect(printed.err.includes('the possible call web')).toBe(code === 2);
 });
 
-it.each<[Record<string, string>, Partial<DrillArguments>, number]>([
-  [{ CART_SERVER: 'cart', CART_PORT: '8080' }, {}, 2],
-  [{ CART_HOST: 'cart', PEER_PORT: '81' }, {}, 2],
-  [{ CART_HOST: 'cart', PEER_PORT: '81' }, { call: ['web=cart'] }, 0],
-  [{ CART_HOST: 'cart', PORT: '8080', MAIL_HOST: 'smtp.acme.com', MAIL_PORT: '25' }, {}, 0],
-])('a port that belongs to no address is a question: %j with %j gives %d', async (variables, flags, code) => {
+it.each(
+  sampleInCi<[Record<string, string>, Partial<DrillArguments>, number]>(
+    [
+      [{ CART_SERVER: 'cart', CART_PORT: '8080' }, {}, 2],
+      [{ CART_HOST: 'cart', PEER_PORT: '81' }, {}, 2],
+      [{ CART_HOST: 'cart', PEER_PORT: '81' }, { call: ['web=cart'] }, 0],
+      [{ CART_HOST: 'cart', PORT: '8080', MAIL_HOST: 'smtp.acme.com', MAIL_PORT: '25' }, {}, 0],
+    ],
+    1,
+  ),
+)('a port that belongs to no address is a question: %j with %j gives %d', async (variables, flags, code) => {
   const printed = await checked({ 'k8s/app.yaml': webWith(variables) + app('cart', { container: GRACEFUL }) }, flags);
   expect(printed.code).toBe(code);
   expect(printed.err.includes('Which port')).toBe(code === 2);
@@ -137,30 +157,43 @@ it.each<[string, string, number, (word: string) => Files]>([
   ['a missing Service', 'origin', 2, (word) => callTo(word, '80', false)],
   ['a Service that is called on a wrong port', 'listener', 2, (word) => callTo(word, '81')],
   ['a program whose code has the call', 'docs', 1, callInCode],
-])('renaming %s to %s changes neither the exit code %d nor its reasons', async (_, word, code, filesOf) => {
-  const plain = await checked(filesOf('birch'));
-  const renamed = await checked(filesOf(word));
-  // Each app is in a folder of its own, and its variables are named after its Services.
-  const reasonsIn = ({ err }: Printed): string[] =>
-    err.replace(/orrery-command-\w+|\w+(?=_HOST=)/g, '').match(/^.*(--max-lost|No threshold).*/gm) ?? [];
-  expect([plain.code, renamed.code]).toEqual([code, code]);
-  expect(reasonsIn(renamed)).toEqual(reasonsIn(plain).map((line) => line.replaceAll('birch', word)));
-});
+])(
+  'renaming %s to %s changes neither the exit code %d nor its reasons',
+  { tags: 'long' },
+  async (_, word, code, filesOf) => {
+    const plain = await checked(filesOf('birch'));
+    const renamed = await checked(filesOf(word));
+    // Each app is in a folder of its own, and its variables are named after its Services.
+    const reasonsIn = ({ err }: Printed): string[] =>
+      err.replace(/orrery-command-\w+|\w+(?=_HOST=)/g, '').match(/^.*(--max-lost|No threshold).*/gm) ?? [];
+    expect([plain.code, renamed.code]).toEqual([code, code]);
+    expect(reasonsIn(renamed)).toEqual(reasonsIn(plain).map((line) => line.replaceAll('birch', word)));
+  },
+);
 
 it.each<[Partial<DrillArguments>, number]>([
   [{}, 2],
   [{ call: ['web=cart'] }, 1],
   [{ 'hide-call': ['web=cart'] }, 0],
-])('an address in code that no workload is known to run is a question: %j gives %d', async (flags, code) => {
-  const printed = await checked(callInCode('web', 'site'), flags);
-  expect(printed.code).toBe(code);
-  expect(printed.err.includes('site/main.py: It has the address of the Service cart')).toBe(code === 2);
-});
+])(
+  'an address in code that no workload is known to run is a question: %j gives %d',
+  { tags: 'long' },
+  async (flags, code) => {
+    const printed = await checked(callInCode('web', 'site'), flags);
+    expect(printed.code).toBe(code);
+    expect(printed.err.includes('site/main.py: It has the address of the Service cart')).toBe(code === 2);
+  },
+);
 
-it.each([
-  ['tier', 'http'],
-  ['role', 'metrics'],
-])('no name of a label or a port passes a check: %s, %s', async (label, port) => {
+it.each(
+  sampleInCi(
+    [
+      ['tier', 'http'],
+      ['role', 'metrics'],
+    ],
+    1,
+  ),
+)('no name of a label or a port passes a check: %s, %s', async (label, port) => {
   const text =
     webWith({ CART_HOST: 'cart' }).replaceAll('"app":"web"', '"app":"shop","side":"front"') +
     CART.replaceAll('"app":"cart"', `"app":"shop","${label}":"back"`).replace(
@@ -173,7 +206,7 @@ it.each([
 it.each<[string, Files]>([
   ['part of the app?', {}],
   ['defines the same object', { 'k8s/mail.yaml': app('mail', { role: 'worker' }) }],
-])('no name of a file passes a check: %s', async (reason, others) => {
+])('no name of a file passes a check: %s', { tags: 'long' }, async (reason, others) => {
   const fragile = app('web', { ...RECREATED, isEntrance: true });
   for (const name of ['a', 'z']) {
     const { code, err } = await checked({ ...others, 'k8s/m.yaml': webWith({}), [`k8s/${name}.yaml`]: fragile });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';

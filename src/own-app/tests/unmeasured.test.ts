@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What a run cannot show neither passes a threshold nor is stated. */
 
 import { expect, it } from 'vitest';
@@ -15,7 +17,7 @@ const open = (reason: string): object => ({ code: 2, err: expect.stringContainin
 const service = { type: 'NodePort' };
 const WEB = deployment({ name: 'web', on: [0, 1] });
 
-it('asks about data on the disk of a dead node', async () => {
+it('asks about data on the disk of a dead node', { tags: 'long' }, async () => {
   const flags = { only: 'node', workers: 2, 'fail-if-data-lost': true };
   expect(await checked(DB, flags)).toMatchObject(open('a node’s disk'));
   expect(await checked(DB, { ...flags, cloud: true, confirm: ['data/*'] })).toMatchObject({ code: 0 });
@@ -46,7 +48,9 @@ it('does not pass exported pods that it has placed anew', async () => {
   expect(await checked(text, { only: 'drain', 'fail-if-stuck': true })).toMatchObject(open('deployed anew'));
 });
 
-it('blames neither the deployment, nor tolerations, nor room when the only node of a dump fails', async () => {
+it('blames neither the deployment, nor tolerations, nor room when the only node of a dump fails', {
+  tags: 'long',
+}, async () => {
   const only = node(0);
   const labels = { ...only.metadata.labels, 'node-role.kubernetes.io/control-plane': '' };
   const db = statefulSet({ name: 'db', on: [0] }).filter(({ kind }) => !kind.startsWith('PersistentVolume'));
@@ -56,12 +60,12 @@ it('blames neither the deployment, nor tolerations, nor room when the only node 
   expect(out).not.toMatch(/not deployed|incomplete|toleration|not always fit|ReadWriteOnce/);
 });
 
-it('does not blame an entrance that has recovered for the outage of another', async () => {
+it('does not blame an entrance that has recovered for the outage of another', { tags: 'long' }, async () => {
   const text = app('web', { replicas: 2, service }) + app('api', { service });
   expect((await checked(text, { only: 'node', workers: 2, rate: 4, format: 'json' })).out).not.toContain('long after');
 });
 
-it('drains an autoscaled workload at its minimum', async () => {
+it('drains an autoscaled workload at its minimum', { tags: 'long' }, async () => {
   const spec = {
     scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
     minReplicas: 2,
@@ -84,7 +88,7 @@ it('does not pass an app that starts only in an assumed namespace', async () => 
   expect(await checked(text, { ...flags, namespace: 'shop' })).toMatchObject({ code: 0 });
 });
 
-it('neither spreads pods over one node, nor keeps two pods on one volume for longer', async () => {
+it('neither spreads pods over one node, nor keeps two pods on one volume for longer', { tags: 'long' }, async () => {
   const store = redis('store', {
     service,
     container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
@@ -109,20 +113,20 @@ it('does not pass an app whose Job cannot start', async () => {
   expect(printed.out).toContain('It does not fit');
 });
 
-it('asks about a workload that is published only by a hostPort', async () => {
+it('asks about a workload that is published only by a hostPort', { tags: 'long' }, async () => {
   const container = { ports: [{ containerPort: 8080, hostPort: 80 }] };
   const [edge] = app('edge', { container, spec: { strategy: { type: 'Recreate' } } }).split('---');
   expect(await checked(SAFE + edge, ROLLOUT)).toMatchObject(open('reach edge?'));
 });
 
-it('asks whether the workloads that the default has left out belong to the app', async () => {
+it('asks whether the workloads that the default has left out belong to the app', { tags: 'long' }, async () => {
   const files = [folderWith({ 'k8s/app/web.yaml': SAFE, 'k8s/legacy/pay.yaml': app('pay', { service }) })('k8s')];
   const flags = { files, 'no-remedies': true, ...ROLLOUT };
   expect(await printedBy(() => run(flags))).toMatchObject(open('Is legacy part of the app?'));
   expect(await printedBy(() => run({ ...flags, source: ['app'] }))).toMatchObject({ code: 0 });
 });
 
-it('sends requests to a published Service in a namespace that is called like an add-on', async () => {
+it('sends requests to a published Service in a namespace that is called like an add-on', { tags: 'long' }, async () => {
   const spec = { defaultBackend: { service: { name: 'web', port: { number: 80 } } } };
   const route = JSON.stringify({
     apiVersion: 'networking.k8s.io/v1',
@@ -134,14 +138,14 @@ it('sends requests to a published Service in a namespace that is called like an 
   expect(await checked(text, { ...ROLLOUT, namespace: 'nginx-gateway' })).toMatchObject({ code: 1 });
 });
 
-it('loses no request to its own way past a policy, whichever node a pod moves to', async () => {
+it('loses no request to its own way past a policy, whichever node a pod moves to', { tags: 'long' }, async () => {
   const spec = { podSelector: {}, ingress: [{ from: [{ podSelector: {} }] }] };
   const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'inside' }, spec };
   const { out } = await checked(SAFE + JSON.stringify(policy), { only: 'rollout', workers: 2, format: 'json' });
   expect(JSON.parse(out).failures).toMatchObject([{ entrances: [{ lostRequests: 0 }] }]);
 });
 
-it('neither judges nor advises on a pod that only an operator would replace', async () => {
+it('neither judges nor advises on a pod that only an operator would replace', { tags: 'long' }, async () => {
   const [pod] = WEB.filter(({ kind }) => kind === 'Pod');
   const owner = { apiVersion: 'example.com/v1', kind: 'Domain', name: 'shop', uid: 'a1', controller: true };
   const text = dumpOf(node(0), node(1), { ...pod, metadata: { ...pod?.metadata, ownerReferences: [owner] } });
@@ -150,7 +154,7 @@ it('neither judges nor advises on a pod that only an operator would replace', as
   expect(printed.out).not.toMatch(/no controller|in a Deployment|only one replica/);
 });
 
-it('asks about the data of a database that a rollout runs twice on one volume', async () => {
+it('asks about the data of a database that a rollout runs twice on one volume', { tags: 'long' }, async () => {
   const shape = {
     container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
     pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
@@ -168,7 +172,7 @@ it('does not pass a chart that renders an object twice', async () => {
   expect(await printedBy(() => run(flags))).toMatchObject(open('renders Deployment web twice'));
 });
 
-it('asks whether an unknown custom resource stands for pods', async () => {
+it('asks whether an unknown custom resource stands for pods', { tags: 'long' }, async () => {
   const checked = (annotations: object) => {
     const resource = JSON.stringify({
       apiVersion: 'acme.io/v1',
@@ -184,6 +188,7 @@ it('asks whether an unknown custom resource stands for pods', async () => {
 
 it.each(['pod-template-hash', 'turn'])(
   'follows a Service that selects pods by %s, which is in no template',
+  { tags: 'long' },
   async (label) => {
     const objects = WEB.filter(({ kind }) => kind !== 'Service').map((one) =>
       one.kind === 'Pod'

@@ -1,7 +1,10 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../../engine/cluster.ts';
 import { type ClusterOptions, createCluster, type Fault } from '../../engine/index.ts';
+import { bySuite } from '../../engine/testing/effort.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { HISTORY_BYTES } from './checkpoints.ts';
 import { History } from './history.ts';
@@ -96,7 +99,7 @@ describe('the past of a run', { timeout: 300_000 }, () => {
         history.seek(Number.POSITIVE_INFINITY);
         expect(history.cluster.digest()).toBe(newest.digest);
       }),
-      { numRuns: 6 },
+      { numRuns: bySuite({ ci: 1, long: 6 }) },
     );
   });
 

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The runs and the snapshot that c8ab79a5 saved. The README beside them says what must hold. */
 import { expect, it } from 'vitest';
 import type { SimulatedCluster } from '../../engine/cluster.ts';

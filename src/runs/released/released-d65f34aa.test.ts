@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The link, the stored lab and the program of d65f34aa. The README beside them says what must hold. */
 import { expect, it } from 'vitest';
 import type { SimulatedCluster } from '../../engine/cluster.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
@@ -163,7 +165,7 @@ describe('a run that ends differently', () => {
 });
 
 describe('whatever the page saves can be opened:', () => {
-  it('more than 5,000 typed lines', () => {
+  it('more than 5,000 typed lines', { tags: 'long' }, () => {
     const player = new Player({ workers: 0, addons: false });
     for (let i = 0; i < 5_001; i++) player.type(`n=${i}`, 1);
     const { player: again, report } = open(player.save());

@@ -1,7 +1,9 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Lookahead } from '../../engine/cluster.ts';
-import { SEED } from '../../engine/testing/effort.ts';
+import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { wordsOf } from '../../engine/testing/stories.ts';
 import { type Claim, disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered } from '../../headless/scene.ts';
@@ -122,7 +124,7 @@ function withMistake(situation: RandomSituation, i: number): RandomSituation {
 const situations = fc
   .sample(anySituation, {
     seed: Number(process.env.SCENE_SEED ?? SEED),
-    numRuns: Number(process.env.SCENE_CLUSTERS ?? 5),
+    numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 5 })),
   })
   .map(withMistake);
 
@@ -147,12 +149,18 @@ function toldAfter(first: Incident, second: Omit<Incident, 'thenMs'>): string {
   return words;
 }
 
-it('tells both outages when a second node loses power 25 seconds after the first', { timeout: 120_000 }, () => {
+it('tells both outages when a second node loses power 25 seconds after the first', {
+  tags: 'long',
+  timeout: 120_000,
+}, () => {
   const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 25_000 }, { name: 'powerOff', pick: 2 });
   expect(words).toMatch(/kind-worker has not come back.*kind-worker3 has not come back.*All 5 pods/s);
 });
 
-it('tells the rest of a rollout and the whole outage when a node dies during it', { timeout: 120_000 }, () => {
+it('tells the rest of a rollout and the whole outage when a node dies during it', {
+  tags: 'long',
+  timeout: 120_000,
+}, () => {
   const words = toldAfter({ name: 'goodRelease', pick: 1, thenMs: 700 }, { name: 'powerOff', pick: 0 });
   expect(words).toMatch(/ReplicaSet tickets-.*no heartbeat.*has not come back.*pods.* are ready/s);
 });
@@ -174,12 +182,12 @@ it('counts all pods that wait for an image, and none of them as running', { time
   expect(told()).toMatch(/\d of the \d pods there still counts? as running/);
 });
 
-it('tells the rest of an outage when an app is scaled during it', { timeout: 120_000 }, () => {
+it('tells the rest of an outage when an app is scaled during it', { tags: 'long', timeout: 120_000 }, () => {
   const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 20_000 }, { name: 'scaleUp', pick: 1 });
   expect(words).toMatch(/You scale.*no heartbeat.*has not come back.*pods.* are ready/s);
 });
 
-it('tells the rest of an outage when another app is applied during it', { timeout: 120_000 }, () => {
+it('tells the rest of an outage when another app is applied during it', { tags: 'long', timeout: 120_000 }, () => {
   const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 20_000 }, { name: 'secondApp', pick: 0 });
   expect(words).toMatch(/no heartbeat.*has not come back.*pods.* are ready/s);
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { svgOf } from '../../client/export/svg.ts';
 import { type ClusterOptions, createCluster } from '../../engine/index.ts';

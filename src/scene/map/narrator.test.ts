@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What holds for the story of any one or two actions, and for the chain that it ends on. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

@@ -1,7 +1,9 @@
+// @module-tag slow
+
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { bySuite, SEED, sampleInCi } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import { MAP_LAYERS } from '../../model/map-layers.ts';
 import { isSystemKey } from '../../model/objects/keys.ts';
@@ -57,7 +59,10 @@ function structureOf(state: ClusterState, { boxes }: Scene) {
 const views = await inEachLanguage(async () => (await import('./index.ts')).mapAt('map'));
 
 it.each(
-  situations.map((one, i) => [i, files[i] ?? 'a random app', one.incidents.map(({ name }) => name), one] as const),
+  sampleInCi(
+    situations.map((one, i) => [i, files[i] ?? 'a random app', one.incidents.map(({ name }) => name), one] as const),
+    6,
+  ),
 )('situation %i is drawn truly at any moment and size: %s with %j', (i, _app, _incidents, situation) => {
   let before: Scene | undefined;
   const wrong: string[] = [];

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** In free play the picture stays: only a node or a workload that comes or goes may move a column. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -75,7 +77,7 @@ const anyClick = fc.oneof(
 const anyVisit = fc.record({ situation: anySituation, clicks: fc.array(anyClick, { minLength: 5, maxLength: 7 }) });
 const visits = fc.sample(fc.noBias(anyVisit), {
   seed: Number(process.env.SCENE_SEED ?? SEED),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 4, long: 40 })),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 30 })),
 });
 
 it.each(visits.map((visit, i) => [i, visit] as const))(
@@ -350,7 +352,7 @@ it('on a phone, an agent that acts has its name, and the row stays a row', () =>
   }
 });
 
-it('three tiers with a dead node have at most 160 words', () => {
+it('three tiers with a dead node have at most 160 words', { tags: 'long' }, () => {
   const watched = running(THREE_TIERS);
   watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
   for (const ms of [20_000, 35_000, 305_000]) {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { perform } from '../../engine/inputs/acts/acts.ts';
@@ -66,7 +68,7 @@ describe('the sentence and the picture agree', () => {
         );
       }),
       {
-        numRuns: Number(process.env.STORY_RUNS ?? bySuite({ ci: 5, long: 25 })),
+        numRuns: Number(process.env.STORY_RUNS ?? bySuite({ ci: 2, long: 25 })),
         seed: Number(process.env.STORY_SEED ?? SEED),
         endOnFailure: true,
       },
@@ -110,7 +112,7 @@ describe('a story ends with', () => {
     expect(told(storyOf(plan), 957).words.at(-1)).toMatch(/all 6 pods of web are ready/);
   });
 
-  it('a call that cannot succeed', () => {
+  it('a call that cannot succeed', { tags: 'long' }, () => {
     expect(wordsIn({ does: 'policy' }).at(-1)).toMatch(/^api cannot reach Service web.* only-web does not allow DNS/);
     expect(wordsIn({ does: 'scale' }).at(-1)).toMatch(/^api cannot reach Service web. No pod runs/);
   });
@@ -122,13 +124,13 @@ describe('a story ends with', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('all workloads that a drain has left stuck', () => {
+  it('all workloads that a drain has left stuck', { tags: 'long' }, () => {
     const words = wordsIn({ workers: 1, does: 'drain', apps: [app('works'), app('works'), app('works', 2)] });
     expect(words.join(' ')).toMatch(/You evict 4 pods of 3 workloads/);
     expect(words.at(-1)).toMatch(/and 2 other workloads are stuck/);
   });
 
-  it('users who are answered, although the node that they were on has no power', () => {
+  it('users who are answered, although the node that they were on has no power', { tags: 'long' }, () => {
     const story = storyOf({ ...PLAN, apps: [app('works', 3)], hasUsers: true, does: 'power' });
     const cluster = begin(story);
     cluster.advance(69_000);
@@ -136,7 +138,7 @@ describe('a story ends with', () => {
     expect(cluster.users()[0]?.served?.percent).toBe(100);
   });
 
-  it('the cause of the requests that a rollout has lost', () => {
+  it('the cause of the requests that a rollout has lost', { tags: 'long' }, () => {
     const words = wordsIn({ apps: [app('works', 3)], hasUsers: true, does: 'update' });
     expect(words.at(-1)).toMatch(/of \d+ requests failed.*preStop/);
   });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The users' faces, their speech, the percentage, the total and the timeline agree, and say what happens to requests. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

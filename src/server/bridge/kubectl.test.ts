@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -93,7 +95,10 @@ describe.skipIf(!hasKubectl)('a real kubectl, 1.31 or newer, where one is instal
     api.close();
   });
 
-  it("asks what the terminal's kubectl asks, leaves the same objects, and prints what was recorded", async () => {
+  // Its result depends on the version of the machine's kubectl, and CI's result must not.
+  it("asks what the terminal's kubectl asks, leaves the same objects, and prints what was recorded", {
+    tags: 'long',
+  }, async () => {
     expect(commands.filter(({ cmd }) => cmd.includes('kubectl')).length).toBeGreaterThanOrEqual(80);
     const otherwise: string[] = [];
     for (const command of commands) {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Every command answers a bad file with one line, which has the file, the place and the cause. */
 import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { readArguments, usageOf } from '../../../bin/arguments.mjs';
 import { EXAMPLE } from '../../lessons/homework/test-example.ts';

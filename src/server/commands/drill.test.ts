@@ -1,4 +1,7 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
+import { boutique } from '../../../scripts/bench/apps.ts';
 import { app, redis } from '../../own-app/tests/test-apps.ts';
 import { type DrillArguments, run } from './drill.ts';
 import { folderWith, type Printed, printedBy } from './test-command.ts';
@@ -56,4 +59,15 @@ describe('kube-orrery drill', () => {
   ])('exits with 2 for %j', async (flags, said) => {
     expect(await drilled(app('web'), flags)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(said) });
   });
+});
+
+// A report has 300 words, and 50 more with which its questions say what was found and where.
+it('reports on Online Boutique in at most 350 words', { tags: 'long', timeout: 400_000 }, async () => {
+  const text = boutique('default')
+    .map((object) => JSON.stringify(object))
+    .join('\n---\n');
+  const { code, out } = await printedBy(() => run({ files: [folderWith({ 'app.yaml': text })('app.yaml')] }));
+  expect(code).toBe(0);
+  expect(out).toContain('redis-cart');
+  expect(out.trim().split(/\s+/).length).toBeLessThanOrEqual(350);
 });

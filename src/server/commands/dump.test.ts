@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { CRASHING, deployment, listOf, node } from '../../own-app/import/cluster/test-dumps.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** The commands pass over no file, and misread none. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

@@ -1,6 +1,9 @@
+// @module-tag slow
+
 /** The limits are lowered here, so that the jobs pass them quickly. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { Student } from '../../lessons/grade/test-student.ts';
 import { COMPLETE_EXAMPLE, lessonOf } from '../../lessons/homework/test-example.ts';
 import { flawsOf } from '../../lessons/prove/proof.ts';
@@ -21,14 +24,14 @@ const JOBS = {
 };
 const REFUSED = { code: 1, err: expect.stringMatching(/more than 1 million units of work.*--max-work/) };
 
-it.each(Object.keys(JOBS))('%s is refused, and the limit is named', async (name) => {
+it.each(sampleInCi(Object.keys(JOBS), 2))('%s is refused, and the limit is named', async (name) => {
   const at = folderWith(JOBS);
   const given = { files: [at(name)], 'max-work': 1 };
   expect(await printedBy(() => render({ ...given, out: at('a.svg') }))).toMatchObject(REFUSED);
   if (name !== 'pods.yaml') expect(await printedBy(() => check(given))).toMatchObject(REFUSED);
 });
 
-it.each(['kubectl get pods -A', 'helm template c > /dev/null'])(
+it.each(sampleInCi(['kubectl get pods -A', 'helm template c > /dev/null'], 1))(
   'a hand-in that repeats %s is marked up to the limit, and the next one in full',
   async (command) => {
     const student = (): Student =>

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { run as check } from './check.ts';
 import { Progress } from './progress.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What the commands make of the files that d65f34aa saved. The README beside them says what must hold. */
 import { expect, it } from 'vitest';
 import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';

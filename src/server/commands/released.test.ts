@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What released versions saved besides runs. Never update these files: they stand for those that people have. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';

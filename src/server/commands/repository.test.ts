@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { importOf } from './repository.ts';
 import { folderWith } from './test-command.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import web from '../../examples/web.yaml?raw';
 import type { Beat } from '../../model/protocol/story.ts';

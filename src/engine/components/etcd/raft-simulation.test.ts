@@ -1,4 +1,7 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
+import { sampleInCi } from '../../testing/effort.ts';
 import { RAFT_MUTATIONS } from '../../testing/raft-mutations.ts';
 import { playRaft } from '../../testing/raft-simulation.ts';
 
@@ -24,7 +27,7 @@ describe('a group of etcd members in which everything breaks', () => {
 });
 
 describe('these tests notice that', () => {
-  it.each(Object.entries(RAFT_MUTATIONS))(
+  it.each(sampleInCi(Object.entries(RAFT_MUTATIONS), 2))(
     '%s',
     (_what, definition) => {
       const play = (): void => {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { EtcdCommand } from '../../../model/cluster.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';

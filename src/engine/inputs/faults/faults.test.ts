@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Lease, Node, Pod } from '../../../model/api/generated/types.ts';
 import { fromRFC3339 } from '../../api/time.ts';
@@ -11,6 +13,7 @@ import {
   type SimulatedCluster,
 } from '../../index.ts';
 import type { Message } from '../../kernel/types.ts';
+import { sampleInCi } from '../../testing/effort.ts';
 
 const small = (): SimulatedCluster => createCluster({ seed: 5, workers: 1 });
 const ready = (cluster: SimulatedCluster, node: string): string | undefined =>
@@ -130,7 +133,7 @@ describe('faults', () => {
     expect(cluster.runUntil(() => restarts(cluster) === 1, 120_000)).toBe(true);
   });
 
-  it('leaves a rebooted node able to hear of later changes', () => {
+  it('leaves a rebooted node able to hear of later changes', { tags: 'long' }, () => {
     const cluster = withPod();
     cluster.inject({ kind: 'node-reboot', target: 'kind-worker' });
     // The 45 s after which a silent connection is given up end long after the node is back.
@@ -139,7 +142,9 @@ describe('faults', () => {
     expect(cluster.runUntil(() => cluster.get('Pod', 'default', 'p') === undefined, 10_000)).toBe(true);
   });
 
-  it('survives a control plane without power for minutes: workers keep their pods and hear of changes afterwards', () => {
+  it('survives a control plane without power for minutes: workers keep their pods and hear of changes afterwards', {
+    tags: 'long',
+  }, () => {
     const cluster = withPod();
     const fault = cluster.inject({ kind: 'node-power-off', target: 'kind-control-plane' });
     cluster.advance(420_000);
@@ -172,7 +177,7 @@ describe('faults', () => {
     expect(cluster.runUntil(() => waiting() === undefined, 60_000)).toBe(true);
   });
 
-  it.each(['apiserver', 'scheduler', 'controller-manager', 'etcd', 'kube-proxy@kind-worker'])(
+  it.each(sampleInCi(['apiserver', 'scheduler', 'controller-manager', 'etcd', 'kube-proxy@kind-worker'], 2))(
     'crashes %s, which comes back; a deployment made meanwhile gets its pods',
     (target) => {
       const cluster = small();
@@ -187,12 +192,20 @@ describe('faults', () => {
   );
 
   const hosted = 'managed-control-plane';
-  it.each<Fault>([
-    ...['apiserver', 'scheduler', 'controller-manager', 'etcd'].map((target) => ({ kind: 'component-crash', target })),
-    { kind: 'component-crash', target: 'apiserver', stay: true, forMs: 20_000 },
-    { kind: 'node-reboot', target: hosted },
-    { kind: 'node-power-off', target: hosted, forMs: 5_000 },
-  ])('lets a control plane outside the nodes come back: %o', (fault) => {
+  it.each(
+    sampleInCi<Fault>(
+      [
+        ...['apiserver', 'scheduler', 'controller-manager', 'etcd'].map((target) => ({
+          kind: 'component-crash',
+          target,
+        })),
+        { kind: 'component-crash', target: 'apiserver', stay: true, forMs: 20_000 },
+        { kind: 'node-reboot', target: hosted },
+        { kind: 'node-power-off', target: hosted, forMs: 5_000 },
+      ],
+      1,
+    ),
+  )('lets a control plane outside the nodes come back: %o', (fault) => {
     const cluster = createCluster({ seed: 5, workers: 1, controlPlanes: 0 });
     cluster.inject(fault);
     cluster.advance(60_000);
@@ -243,7 +256,7 @@ describe('faults', () => {
     expect(cluster.iptablesSave('kind-worker')).toContain('default/s');
   });
 
-  it('goes on over slow and lossy wires', () => {
+  it('goes on over slow and lossy wires', { tags: 'long' }, () => {
     const cluster = small();
     cluster.inject({ kind: 'link-latency', target: ['kind-worker'], ms: 400, jitterMs: 100 });
     cluster.inject({ kind: 'message-drop', target: ['kind-worker'], to: ['kind-control-plane'], rate: 0.2 });
@@ -325,7 +338,7 @@ describe('faults', () => {
     expect(status?.containerStatuses?.[0]?.state?.waiting?.reason).toMatch(/ImagePull/);
   });
 
-  it('makes chaos from a seed: the same again, with everything healed when it ends', () => {
+  it('makes chaos from a seed: the same again, with everything healed when it ends', { tags: 'long' }, () => {
     const run = (seed: number): SimulatedCluster => {
       const cluster = createCluster({ seed: 3, workers: 2 });
       cluster.inject({ kind: 'chaos', seed, everyMs: 10_000, forMs: 300_000 });
@@ -341,7 +354,7 @@ describe('faults', () => {
     expect(cluster.runUntil(all, 400_000)).toBe(true);
   });
 
-  it('heals what chaos has broken with the chaos, and marks each of its faults', () => {
+  it('heals what chaos has broken with the chaos, and marks each of its faults', { tags: 'long' }, () => {
     const cluster = createCluster({ seed: 3, workers: 2 });
     const marks: string[] = [];
     cluster.observe((frame) => marks.push(...frame.marks.map(({ kind }) => kind)));
@@ -426,20 +439,23 @@ describe('every kind of fault', () => {
     (kind) => !FAULT_KINDS[kind]?.needsCloud && FAULT_KINDS[kind]?.narrowedTo !== 'zone',
   );
 
-  it.each(kinds)('%s: a snapshot in the middle of it continues exactly, also through its end', (kind) => {
-    const cluster = withPod();
-    const lasts = FAULT_KINDS[kind]?.lasts === true;
-    const options = targets[kind] ?? { target: 'kind-worker' };
-    cluster.inject({ kind, ...options, ...(lasts && { forMs: 50_000 }) });
-    cluster.advance(20_000);
-    const twin = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
-    const fork = cluster.fork();
-    const { planned, faults } = cluster;
-    expect([twin.planned, twin.faults]).toEqual([planned, faults]);
-    for (const one of [cluster, twin, fork]) one.advance(70_000);
-    expect([twin.digest(), fork.digest()]).toEqual([cluster.digest(), cluster.digest()]);
-    expect(cluster.faults).toEqual([]);
-  });
+  it.each(sampleInCi(kinds, 3))(
+    '%s: a snapshot in the middle of it continues exactly, also through its end',
+    (kind) => {
+      const cluster = withPod();
+      const lasts = FAULT_KINDS[kind]?.lasts === true;
+      const options = targets[kind] ?? { target: 'kind-worker' };
+      cluster.inject({ kind, ...options, ...(lasts && { forMs: 50_000 }) });
+      cluster.advance(20_000);
+      const twin = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
+      const fork = cluster.fork();
+      const { planned, faults } = cluster;
+      expect([twin.planned, twin.faults]).toEqual([planned, faults]);
+      for (const one of [cluster, twin, fork]) one.advance(70_000);
+      expect([twin.digest(), fork.digest()]).toEqual([cluster.digest(), cluster.digest()]);
+      expect(cluster.faults).toEqual([]);
+    },
+  );
 
   const cameBack: Record<string, string> = {
     'node-power-off': 'kind-worker has power again, and boots.',
@@ -475,7 +491,12 @@ describe('every kind of fault', () => {
     );
   });
 
-  it.each(kinds.filter((kind) => FAULT_KINDS[kind]?.lasts))('%s: its end says what came back', (kind) => {
+  it.each(
+    sampleInCi(
+      kinds.filter((kind) => FAULT_KINDS[kind]?.lasts),
+      3,
+    ),
+  )('%s: its end says what came back', (kind) => {
     const cluster = withPod();
     const captions = captionsOf(cluster);
     const id = cluster.inject({ kind, ...(targets[kind] ?? { target: 'kind-worker' }) });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { type ClusterOptions, createCluster, restore, type SimulatedCluster } from '../../index.ts';

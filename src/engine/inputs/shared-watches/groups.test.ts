@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { ClusterOptions, Fault } from '../../../model/cluster.ts';
 import type { ClientState } from '../../api/client/state.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createCluster, restore, type SimulatedCluster, type UsersSpec, type UsersView } from '../../index.ts';
 

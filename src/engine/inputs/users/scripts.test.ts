@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster, type UsersSpec } from '../../index.ts';

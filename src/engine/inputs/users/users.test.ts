@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeEach, describe, expect, it } from 'vitest';
 import ingress from '../../../examples/ingress.yaml?raw';
 import type { Pod } from '../../../model/api/generated/types.ts';

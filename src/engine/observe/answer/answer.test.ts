@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { bySuite } from '../../testing/effort.ts';
 import { prepared, type Question } from './test-clusters.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** No clause of an answer contradicts a cluster in which the change is really made. This does not use conditions.ts. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

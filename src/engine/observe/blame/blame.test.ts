@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { type Act, continueFrom, createCluster, perform, restore, type SimulatedCluster } from '../../index.ts';
 

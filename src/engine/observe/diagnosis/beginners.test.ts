@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Troubles that beginners ask about. Each case says which words the first finding needs in order to name its cause. */
 import { expect, it } from 'vitest';
 import type { ClusterOptions } from '../../../model/cluster.ts';

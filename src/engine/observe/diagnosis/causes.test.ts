@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Causes that the random apps of known-causes.test.ts do not have. */
 import { expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';

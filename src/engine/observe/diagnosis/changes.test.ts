@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** What is said while a healthy app is being changed under traffic. */
 import { expect, it } from 'vitest';
 import { WITH_CALLS } from '../../../model/views/users.ts';

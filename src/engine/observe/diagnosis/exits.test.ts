@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** A container that fails from its first start: the finding names the field behind the line of its log. */
 import { expect, it } from 'vitest';
 import { perform } from '../../index.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../index.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Ingresses, autoscalers and quotas that are wrong from their first apply. */
 import { it } from 'vitest';
 import { app, expectNamed, job, type Mistake, object, service } from '../../testing/first-apply.ts';

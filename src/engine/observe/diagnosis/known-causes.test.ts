@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** `npm run causes` measures the same on any range of seeds. */
 import { expect, it } from 'vitest';
 import { createCluster } from '../../index.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Pods that run, but are refused at every request. */
 import { expect, it } from 'vitest';
 import {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Mistakes that people have reported in public, rebuilt with images that the model knows. */
 import { it } from 'vitest';
 import { app, expectNamed, job, type Mistake, object, script, service } from '../../testing/first-apply.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { ingressNginx } from '../../../model/install-files/add-ons.ts';
 import { gatewayApi } from '../../../model/install-files/gateway-api.ts';

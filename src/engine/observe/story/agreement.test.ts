@@ -1,5 +1,9 @@
+// @module-tag slow
+// @module-tag first
+
 import { expect, it } from 'vitest';
 import steps from '../../../languages/en/cluster/steps.json';
+import { sampleInCi } from '../../testing/effort.ts';
 import { RARE_STORIES } from '../../testing/rare-stories.ts';
 import { begin, lookAhead, STORIES } from '../../testing/stories.ts';
 import { CHECKS, disagreements } from '../../testing/story-agreement.ts';
@@ -10,6 +14,9 @@ const UNTOLD = `
   claim-grown claim-lost volume-retained disk-held pod-displaced etcd-data-changed kubeadm-phase nodes-joined parts-ended
   cut-off message-told address-from-pool gateway-stuck files-updated`;
 
+const ALL = [...Object.values(STORIES), ...RARE_STORIES];
+const TRIED = sampleInCi(ALL, 6);
+
 it('every kind of step that has a sentence has a check', () => {
   const kinds = Object.entries(steps).flatMap(([kind, texts]) =>
     /^title/.test(Object.keys(texts)[0] ?? '') ? kind : [],
@@ -19,7 +26,7 @@ it('every kind of step that has a sentence has a check', () => {
 
 it('whatever a step counts, names or denies holds in the cluster, in both tellings', { timeout: 1_200_000 }, () => {
   const told = new Set<string>();
-  for (const story of [...Object.values(STORIES), ...RARE_STORIES]) {
+  for (const story of TRIED) {
     const cluster = begin(story);
     for (const telling of ['gist', 'parts'] as const) {
       const { beats } = lookAhead(cluster, telling);
@@ -27,6 +34,7 @@ it('whatever a step counts, names or denies holds in the cluster, in both tellin
       expect.soft(disagreements(cluster.fork(), beats), `${story.title} (${telling})`).toEqual([]);
     }
   }
+  if (TRIED.length < ALL.length) return;
   const untold = Object.keys(CHECKS).filter((kind) => !told.has(kind));
   expect(untold.sort()).toEqual(UNTOLD.trim().split(/\s+/).sort());
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** A story leads to its answer: each deed that the answer names has a step, and routine work beside it has none. */
 import { expect, it } from 'vitest';
 import type { Act } from '../../../model/protocol/act.ts';

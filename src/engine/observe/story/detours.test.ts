@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
@@ -6,6 +8,7 @@ import type { Act } from '../../../model/protocol/act.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
 import { perform } from '../../inputs/acts/acts.ts';
+import { sampleInCi } from '../../testing/effort.ts';
 import { wordsOf } from '../../testing/stories.ts';
 import { disagreements } from '../../testing/story-agreement.ts';
 import { Lookahead } from './lookahead.ts';
@@ -79,14 +82,17 @@ it('still says why such an add-on does not start', () => {
   expect(words.at(-1)).toMatch(/nginx:1\.72 cannot be pulled/);
 });
 
-it.each([0, 100, 700])('a plug that is pulled %i ms into another story is told before that goes on', (ms) => {
-  const cluster = SHOP.fork();
-  cluster.run('kubectl create deployment blog --image=nginx --replicas=3');
-  cluster.advance(ms);
-  const [pod] = (cluster.list('Pod', 'default') as Pod[]).filter(({ metadata }) => metadata.labels?.app === 'shop');
-  cluster.startFault({ kind: 'node-power-off', target: pod?.spec.nodeName });
-  const look = new Lookahead(cluster.fork(), 'gist');
-  look.goOn(() => look.now > cluster.now + 70_000);
-  const steps = look.beats.map(({ fact }) => fact.say);
-  expect(steps.slice(0, 3)).toEqual(['broken', 'requests-fail', 'nodes-silent']);
-});
+it.each(sampleInCi([0, 100, 700], 1))(
+  'a plug that is pulled %i ms into another story is told before that goes on',
+  (ms) => {
+    const cluster = SHOP.fork();
+    cluster.run('kubectl create deployment blog --image=nginx --replicas=3');
+    cluster.advance(ms);
+    const [pod] = (cluster.list('Pod', 'default') as Pod[]).filter(({ metadata }) => metadata.labels?.app === 'shop');
+    cluster.startFault({ kind: 'node-power-off', target: pod?.spec.nodeName });
+    const look = new Lookahead(cluster.fork(), 'gist');
+    look.goOn(() => look.now > cluster.now + 70_000);
+    const steps = look.beats.map(({ fact }) => fact.say);
+    expect(steps.slice(0, 3)).toEqual(['broken', 'requests-fail', 'nodes-silent']);
+  },
+);

@@ -1,7 +1,10 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import { perform } from '../../inputs/acts/acts.ts';
+import { bySuite, sampleInCi } from '../../testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, textOf, wordsOf } from '../../testing/stories.ts';
 import { disagreements } from '../../testing/story-agreement.ts';
 import { Lookahead } from './lookahead.ts';
@@ -21,7 +24,7 @@ const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
 };
 
 describe('what is told of', () => {
-  it.each(Object.entries(STORIES))('%s', async (name, story: StoryToTell) => {
+  it.each(sampleInCi(Object.entries(STORIES), 4))('%s', async (name, story: StoryToTell) => {
     const cluster = begin(story);
     const looks = { gist: lookAhead(cluster, 'gist'), parts: lookAhead(cluster, 'parts') };
     const text = Object.entries(looks).map(([telling, look]) => `--- ${telling} ---\n${textOf(look, cluster.now)}`);
@@ -66,16 +69,19 @@ it('is short, in order and without gaps, whatever the seed', () => {
       expect(beats.length).toBeLessThanOrEqual(MOST[name]?.[telling] ?? Number.POSITIVE_INFINITY);
       expect(disagreements(cluster, beats)).toEqual([]);
     }),
-    { numRuns: 25 },
+    { numRuns: bySuite({ ci: 2, long: 25 }) },
   );
 });
 
-it.each([1, 96, 341, 392])("counts the pod of a Gateway's proxy as the Gateway's, with seed %i", (seed) => {
-  const cluster = begin(STORIES.gateway as StoryToTell, seed);
-  expect(disagreements(cluster, lookAhead(cluster, 'parts').beats)).toEqual([]);
-  const again = begin(STORIES.gateway as StoryToTell, seed);
-  expect(disagreements(again, lookAhead(again, 'gist').beats)).toEqual([]);
-});
+it.each(sampleInCi([1, 96, 341, 392], 1))(
+  "counts the pod of a Gateway's proxy as the Gateway's, with seed %i",
+  (seed) => {
+    const cluster = begin(STORIES.gateway as StoryToTell, seed);
+    expect(disagreements(cluster, lookAhead(cluster, 'parts').beats)).toEqual([]);
+    const again = begin(STORIES.gateway as StoryToTell, seed);
+    expect(disagreements(again, lookAhead(again, 'gist').beats)).toEqual([]);
+  },
+);
 
 const mainSteps = (name: string): readonly Beat[] => lookAhead(begin(STORIES[name] as StoryToTell), 'gist').beats;
 
@@ -110,17 +116,22 @@ it('names the old and the new ReplicaSet of a rolling update', () => {
   }
 });
 
-it.each([
-  ['missing-secret', /Secret password/, 'Secret/default/password'],
-  ['image-typo', /nginx:1\.72/, 'Deployment/default/web'],
-  ['drain-blocked', /PodDisruptionBudget keep-web/, 'PodDisruptionBudget/default/keep-web'],
-])('ends %s with the reason', (name, reason, key) => {
+it.each(
+  sampleInCi(
+    [
+      ['missing-secret', /Secret password/, 'Secret/default/password'],
+      ['image-typo', /nginx:1\.72/, 'Deployment/default/web'],
+      ['drain-blocked', /PodDisruptionBudget keep-web/, 'PodDisruptionBudget/default/keep-web'],
+    ],
+    1,
+  ),
+)('ends %s with the reason', (name, reason, key) => {
   const last = mainSteps(name).at(-1) as Beat;
   expect(wordsOf(last)).toMatch(reason);
   expect(last.objects).toContain(key);
 });
 
-it('is what then happens, and looking ahead changes nothing', () => {
+it('is what then happens, and looking ahead changes nothing', { tags: 'long' }, () => {
   const cluster = begin(STORIES.apply as StoryToTell);
   const before = cluster.digest();
   const { beats } = lookAhead(cluster, 'gist');
@@ -134,7 +145,7 @@ it('is what then happens, and looking ahead changes nothing', () => {
     expect(arrived.get(id)).toBe(`${from} ${to} ${dueAt}`);
 });
 
-it('is the same however it is looked at: at once, or a little at a time', () => {
+it('is the same however it is looked at: at once, or a little at a time', { tags: 'long' }, () => {
   const cluster = begin(STORIES['rolling-update'] as StoryToTell);
   const whole = lookAhead(cluster, 'gist').beats;
   expect(lookAhead(cluster, 'gist').beats).toEqual(whole);
@@ -144,7 +155,7 @@ it('is the same however it is looked at: at once, or a little at a time', () => 
   expect(look.beats).toEqual(whole);
 });
 
-it('tells each of two faults, and ends although kubelets dial a dead machine for ever', () => {
+it('tells each of two faults, and ends although kubelets dial a dead machine for ever', { tags: 'long' }, () => {
   const targets = ['kind-control-plane', 'kind-worker'];
   const cluster = begin({
     title: '',
@@ -161,7 +172,7 @@ it('does not say that writes continue when etcd has a quorum but no API server r
   expect(firstSentence(cluster)).toMatch(/loses power\. No API server is running/);
 });
 
-it.each(['set image deployment/web nginx=nginx:1.28', 'set env deployment/web A=b'])(
+it.each(sampleInCi(['set image deployment/web nginx=nginx:1.28', 'set env deployment/web A=b'], 1))(
   'calls the undoing of "%s" a rollback',
   (change) => {
     const cluster = begin({ title: '', act: (it) => void it.run('kubectl create deployment web --image=nginx') });
@@ -175,12 +186,16 @@ it.each(['set image deployment/web nginx=nginx:1.28', 'set env deployment/web A=
   },
 );
 
-it.each([1, 2, 3])('does not end before a wrong liveness probe has had its effect, with seed %i', (seed) => {
-  const container = '{ name: main, image: nginx, livenessProbe: { httpGet: { port: 9999 }, initialDelaySeconds: 5 } }';
-  const text = `{ apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [${container}] } }`;
-  const cluster = begin({ title: '', act: (it) => void perform(it, { act: 'apply', text }) }, seed);
-  expect(lookAhead(cluster, 'gist').beats.map(({ fact }) => fact.say)).toContain('container-crashed');
-});
+it.each(sampleInCi([1, 2, 3], 1))(
+  'does not end before a wrong liveness probe has had its effect, with seed %i',
+  (seed) => {
+    const container =
+      '{ name: main, image: nginx, livenessProbe: { httpGet: { port: 9999 }, initialDelaySeconds: 5 } }';
+    const text = `{ apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [${container}] } }`;
+    const cluster = begin({ title: '', act: (it) => void perform(it, { act: 'apply', text }) }, seed);
+    expect(lookAhead(cluster, 'gist').beats.map(({ fact }) => fact.say)).toContain('container-crashed');
+  },
+);
 
 function firstSentence(cluster: ReturnType<typeof begin>): string {
   const look = new Lookahead(cluster.fork(), 'gist');

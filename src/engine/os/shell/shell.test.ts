@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { endForeground, isLastCommand, signalShell } from './state.ts';
 import { Box, output } from './test-box.ts';

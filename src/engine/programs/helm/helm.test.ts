@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { IndexFilter } from '../../../model/helm/chart-index.ts';
 import { fromUtf8, utf8 } from '../../../model/text/utf8.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import recorded from '../../testdata/helm/templates.json';
 import { assumedCapabilities } from './built-in-objects.ts';

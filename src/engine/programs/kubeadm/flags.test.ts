@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import recorded from '../../testdata/golden/flags-v1.36.json';
 import { typist } from '../../testing/typist.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { restore, type SimulatedCluster } from '../../index.ts';
 import { installing } from '../../testing/packages.ts';

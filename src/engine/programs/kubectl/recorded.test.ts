@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { agreement } from '../../testing/agreement.ts';
 import { difference, play, recordedCommands } from '../../testing/recorded-commands.ts';

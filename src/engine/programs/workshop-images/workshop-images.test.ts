@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { restore } from '../../index.ts';
 import { typist } from '../../testing/typist.ts';

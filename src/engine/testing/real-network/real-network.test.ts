@@ -1,6 +1,9 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
+import { sampleInCi } from '../effort.ts';
 import { whoAnswers } from '../who-answers.ts';
 import { addressOf, linesOf, Namespaces, whyNot } from './namespaces.ts';
 
@@ -52,12 +55,14 @@ const CONNECTIONS = [
   ['kind-control-plane', '10.96.1.6:80', 1],
 ] as const;
 
-/** CI has no time for the last one. */
-const LAYOUTS = [
-  ['iptables', '1.35'],
-  ['nftables', '1.35'],
-  ...(process.env.SUITE === 'ci' ? [] : ([['nftables', '1.36']] as const)),
-] as const;
+const LAYOUTS = sampleInCi(
+  [
+    ['iptables', '1.35'],
+    ['nftables', '1.35'],
+    ['nftables', '1.36'],
+  ] as const,
+  2,
+);
 const MODES = LAYOUTS.map(([mode, version]) => [mode, whyNot(mode), version] as const);
 const [skipped, need] = MODES.find(([, missing]) => missing !== undefined) ?? [];
 if (need !== undefined)

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { playSeeds } from './play-seeds.ts';
 
 playSeeds('files', 1, 12);

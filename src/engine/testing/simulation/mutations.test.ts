@@ -1,4 +1,7 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
+import { sampleInCi } from '../effort.ts';
 import { MUTATIONS } from './mutations.ts';
 import { planOf } from './plan.ts';
 import { runPlan } from './run.ts';
@@ -8,7 +11,12 @@ const MINUTES = 4;
 const SEEDS_TO_FIND = 40;
 
 describe('a rule that is broken on purpose is found', { timeout: 600_000 }, () => {
-  it.each(MUTATIONS.map((mutation) => [mutation.what, mutation] as const))('%s', (_what, mutation) => {
+  it.each(
+    sampleInCi(
+      MUTATIONS.map((mutation) => [mutation.what, mutation] as const),
+      2,
+    ),
+  )('%s', (_what, mutation) => {
     const { found, firstSeed = 1, break: make } = mutation;
     const rules = new Set<string>();
     for (let tried = 0; tried < SEEDS_TO_FIND; tried++) {

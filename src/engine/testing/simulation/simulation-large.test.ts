@@ -1,10 +1,16 @@
+// @module-tag slow
+// @module-tag first
+
 import { expect, it } from 'vitest';
 import { planOf } from './plan.ts';
 import { runPlan } from './run.ts';
 import { firstDifference, resultsOf } from './shortcuts.ts';
 import { startCluster } from './start.ts';
 
-it('large clusters take every shortcut, heal, and end as they do without shortcuts', { timeout: 900_000 }, () => {
+it('large clusters take every shortcut, heal, and end as they do without shortcuts', {
+  tags: 'long',
+  timeout: 900_000,
+}, () => {
   const outcomes = [1, 2, 3].map((seed) => runPlan(planOf(seed, 'large', 1), { compare: true }));
   expect(outcomes.map(({ failure }) => failure)).toEqual([undefined, undefined, undefined]);
   const taken = [...new Set(outcomes.flatMap(({ shortcuts }) => shortcuts))].sort();

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { besideTask } from '../../../lessons/format/stop-picture.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';

@@ -1,3 +1,6 @@
+// @module-tag slow
+// @module-tag first
+
 /**
  * Every picture on clusters that were not made for it: random ones, real apps, and the examples of the others.
  * CI takes a sample of the clusters, unless `IDEAS` names pictures. `SCENE_CLUSTERS=100 SEED=7` tries more, and others.

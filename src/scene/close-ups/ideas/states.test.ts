@@ -1,3 +1,6 @@
+// @module-tag slow
+// @module-tag first
+
 /**
  * Takes each picture to the moments that it must show, and checks them in every language, on a desk and on a phone.
  * CI takes one moment of each. `IDEAS=NAME` takes all moments of that picture, and `SVG_FOLDER=somewhere` also writes

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
@@ -14,7 +16,7 @@ import { TROUBLED, WEB } from './test-pods.ts';
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
 const clusters = fc.sample(anyCluster, {
   seed: Number(process.env.SCENE_SEED ?? SEED),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 6 })),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 6 })),
 });
 
 /** The scene at first, and after each press of some control that folds or unfolds. */

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
 import { answered } from '../../../headless/scene.ts';
@@ -176,7 +178,7 @@ describe('a node', () => {
     }
   });
 
-  it('with 110 pods and 1,000 Services fits the stage, and any Service is a few presses away', () => {
+  it('with 110 pods and 1,000 Services fits the stage, and any Service is a few presses away', { tags: 'long' }, () => {
     const services = Array.from({ length: 1000 }, (_, i) => ({
       apiVersion: 'v1',
       kind: 'Service',

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';

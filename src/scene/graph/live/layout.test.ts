@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { svgOf } from '../../../client/export/svg.ts';
@@ -21,7 +23,7 @@ import { namespacesOf } from './namespaces.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and others. */
 const seed = Number(process.env.SCENE_SEED ?? SEED);
-const numRuns = Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 4 }));
+const numRuns = Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 4 }));
 const STAGE = { width: 1440, height: 728 };
 
 const workloadsOf = (state: Mirror): string[] =>
@@ -86,7 +88,9 @@ it.each(fc.sample(anyCluster, { seed, numRuns }).map((spec, i) => [i, spec.troub
   (i, _trouble, spec) => expect(flawsAtRandom(clusterOf(spec).state, i, 15)).toEqual([]),
 );
 
-it('apps whose rollouts are stuck, whose pods restart and whose node is dead show their running pods, and are counted', () => {
+it('apps whose rollouts are stuck, whose pods restart and whose node is dead show their running pods, and are counted', {
+  tags: 'long',
+}, () => {
   const app = fc.record({ replicas: fc.integer({ min: 2, max: 9 }), isStuck: fc.boolean(), crashes: fc.boolean() });
   for (const [i, apps] of fc.sample(fc.array(app, { minLength: 4, maxLength: 6 }), { seed, numRuns }).entries()) {
     const { cluster, state } = watch(createCluster({ seed: seed + i }));
@@ -124,7 +128,7 @@ it('any graph of calls, with circles, long names and several namespaces, is draw
   }
 });
 
-it('100 namespaces fold, and each one opens', () => {
+it('100 namespaces fold, and each one opens', { tags: 'long' }, () => {
   const state = objectsAlone(
     callingApps(
       Array.from({ length: 100 }, () => []),

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
 import { answered } from '../../../headless/scene.ts';

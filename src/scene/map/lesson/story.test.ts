@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { mainMessages } from '../../../model/protocol/main-messages.ts';
 import { chainOn } from '../../../testing/map/claims.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../engine/index.ts';
 import type { Deployment, EndpointSlice, Pod } from '../../../model/api/generated/types.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { createCluster, FAULT_KINDS, FaultError, restore } from '../../../engine/index.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';

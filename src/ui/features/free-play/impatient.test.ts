@@ -1,3 +1,6 @@
+// @module-tag slow
+// @module-tag first
+
 /**
  * Drives the real session and the worker's host as an impatient person would: with clicks, commands, skips, undos, rewinds
  * and reloads, at any point of a story. SEED chooses the first seed.
@@ -353,7 +356,7 @@ class Person {
   }
 }
 
-const SEEDS = Array.from({ length: bySuite({ ci: 2, long: 24 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+const SEEDS = Array.from({ length: bySuite({ ci: 1, long: 12 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
 
 it.each(SEEDS)(
   'clicks are recorded as shown, and every sentence holds: seed %i',

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../../engine/index.ts';
 import { watchCluster } from '../../../headless/scene.ts';

@@ -1,5 +1,8 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/texts/lesson-files.ts';
+import { sampleInCi } from '../../../engine/testing/effort.ts';
 import { gradeOf } from '../../../lessons/grade/grade.ts';
 import { Student } from '../../../lessons/grade/test-student.ts';
 import { lessonOf } from '../../../lessons/homework/test-example.ts';
@@ -45,7 +48,7 @@ it('a copy of the lecture is the lecture, also in reverse', () => {
   expect(textOfStop(STOPS.command, lecture)).toContain('- users: stop\n    - sh reset.sh shop.yaml\n  view');
 });
 
-it('every kind of new stop plays, and a drain is fair', () => {
+it('every kind of new stop plays, and a drain is fair', { tags: 'long' }, () => {
   const stops = [...Object.values(STOPS), ...Object.values(FORMS).map(({ fields, stopOf }) => stopOf(fields))];
   const lesson = lessonOf(arranged(newLessonText(), [0, ...stops.map((stop) => textOfStop(stop))]));
   expect(flawsOf(lesson)).toEqual([]);
@@ -54,7 +57,9 @@ it('every kind of new stop plays, and a drain is fair', () => {
   expect(reviewOf({ lesson: drain, isHomework: true })).toEqual({ doubts: [] });
 });
 
-it('a drain of only the named app earns nothing, and an earlier mistake does not spoil a whole one', () => {
+it('a drain of only the named app earns nothing, and an earlier mistake does not spoil a whole one', {
+  tags: 'long',
+}, () => {
   const stops = [FORMS.taint, FORMS.drain].map(({ fields, stopOf }) => textOfStop(stopOf(fields)));
   const lesson = lessonOf(arranged(newLessonText(), stops));
   const student = new Student(lesson).type('kubectl taint nodes --all team=data:NoSchedule', 1).next();
@@ -64,25 +69,30 @@ it('a drain of only the named app earns nothing, and an earlier mistake does not
   expect(doneAfter('--ignore-daemonsets')).toEqual([false, true]);
 });
 
-it.each([
-  ['drain', 'kubectl cordon kind-worker; kubectl delete pods --all', false],
-  [
-    'pending',
-    'kubectl delete deploy report; kubectl create deploy report --image=nginx:1.27 --replicas=3; kubectl rollout restart deploy report',
-    false,
-  ],
-  ['drain', 'kubectl scale deploy shop-admin --replicas=1; kubectl drain kind-worker --ignore-daemonsets', false],
-  ['drain', 'kubectl drain kind-worker2 kind-worker --ignore-daemonsets', false],
-  [
-    'service',
-    'kubectl run x --image=nginx:1.27; kubectl expose pod x --name=shop --type=NodePort --port=8080 --target-port=80',
-    false,
-  ],
-  ['own', 'echo colour: blue; kubectl create configmap settings', false],
-  ['own', 'alias kubectl="echo colour: blue"; kubectl() { echo colour: blue; }', false],
-  ['pending', 'kubectl rollout undo deploy report', false],
-  ['pending', 'kubectl set resources deploy report --requests=cpu=1', true],
-] as const)('in the form %s, whether "%s" earns the points is %s', (kind, line, isDone) => {
+it.each(
+  sampleInCi(
+    [
+      ['drain', 'kubectl cordon kind-worker; kubectl delete pods --all', false],
+      [
+        'pending',
+        'kubectl delete deploy report; kubectl create deploy report --image=nginx:1.27 --replicas=3; kubectl rollout restart deploy report',
+        false,
+      ],
+      ['drain', 'kubectl scale deploy shop-admin --replicas=1; kubectl drain kind-worker --ignore-daemonsets', false],
+      ['drain', 'kubectl drain kind-worker2 kind-worker --ignore-daemonsets', false],
+      [
+        'service',
+        'kubectl run x --image=nginx:1.27; kubectl expose pod x --name=shop --type=NodePort --port=8080 --target-port=80',
+        false,
+      ],
+      ['own', 'echo colour: blue; kubectl create configmap settings', false],
+      ['own', 'alias kubectl="echo colour: blue"; kubectl() { echo colour: blue; }', false],
+      ['pending', 'kubectl rollout undo deploy report', false],
+      ['pending', 'kubectl set resources deploy report --requests=cpu=1', true],
+    ] as const,
+    3,
+  ),
+)('in the form %s, whether "%s" earns the points is %s', (kind, line, isDone) => {
   const lesson = lessonOf(arranged(newLessonText(), [textOfStop(FORMS[kind].stopOf(FORMS[kind].fields))]));
   expect(gradeOf({ lesson, work: new Student(lesson).type(line, 60).handIn() }).done).toEqual([isDone]);
 });
@@ -107,7 +117,7 @@ it('a form refuses what would not be a name, a number or another answer', () => 
   expect(names.filter((name) => problemOf(name, values))).toEqual(['app', 'image', 'replicas', 'wrong1', 'ask']);
 });
 
-it('tightens several tasks at once, and each only once', () => {
+it('tightens several tasks at once, and each only once', { tags: 'long' }, () => {
   const lesson = (...untils: string[]): string =>
     `stops:\n${untils.map((until) => `  - tasks:\n      - until: ${until}\n`).join('')}`;
   const objections = [1, 0, 1].map((stop) => ({ stop, path: 'tasks[0].until', text: '', tighter: `[${stop}]` }));

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { Scorm12API } from 'scorm-again';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createWorkerSource } from '../../../client/client.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loadAllParts } from '../../../engine/parts.ts';
 import { gradeOf } from '../../../lessons/grade/grade.ts';

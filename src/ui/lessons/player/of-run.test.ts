@@ -1,7 +1,10 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { forgetParts, partMissedIn } from '../../../engine/kernel/parts.ts';
 import { loadAllParts } from '../../../engine/parts.ts';
+import { sampleInCi } from '../../../engine/testing/effort.ts';
 import { draftOf, goOnDrafting } from '../../../lessons/draft/draft.ts';
 import type { StopRun } from '../../../lessons/format/calls.ts';
 import { CHECKED_SEEDS } from '../../../lessons/format/lesson.ts';
@@ -19,7 +22,7 @@ const seeds = DRAFT_RUNS ? CHECKED_SEEDS : 2;
 const textOf = (player: Player): string => textOfDraft(draftOf(player.save(), seeds));
 const press = (player: Player, text: string, ms = 1_000): void => player.act({ act: 'type', terminal: '1', text }, ms);
 
-it('a lesson that is made of a run keeps its pods apart, with any seed', () => {
+it('a lesson that is made of a run keeps its pods apart, with any seed', { tags: 'long' }, () => {
   const player = new Player({ seed: 7, workers: 2 });
   player.type('kubectl create deployment shop --image=nginx:1.27 --replicas=3', 25_000);
   const [a, b] = player.cluster.list('Pod', 'default').map(({ metadata }) => metadata.name);
@@ -66,7 +69,9 @@ it('typing during a story: each command has its own title, the typo is left out,
   expect(printed).toContainEqual(expect.stringMatching(/disruption budget/));
 });
 
-it('editors, sessions in a container and shells on a node are played without anybody at the keyboard', () => {
+it('editors, sessions in a container and shells on a node are played without anybody at the keyboard', {
+  tags: 'long',
+}, () => {
   const player = new Player({ seed: 1, workers: 1 });
   player.type('kubectl create deployment web --image=nginx:1.27', 20_000);
   player.type('kubectl edit deployment web');
@@ -169,7 +174,12 @@ const runs = fc.sample(fc.array(anyMove, { minLength: 8, maxLength: 8 }), {
   unbiased: true,
 });
 
-it.each(runs.map((moves, i) => [i + 1, moves] as const))(
+it.each(
+  sampleInCi(
+    runs.map((moves, i) => [i + 1, moves] as const),
+    1,
+  ),
+)(
   'random run %i becomes a lesson that passes the check',
   (seed, moves) => {
     const player = new Player({ seed, workers: 2 });
@@ -185,7 +195,7 @@ it.each(runs.map((moves, i) => [i + 1, moves] as const))(
   300_000,
 );
 
-it('the conclusion of a lost node says how long its pod was missing', () => {
+it('the conclusion of a lost node says how long its pod was missing', { tags: 'long' }, () => {
   const player = new Player({ seed: 1, workers: 3 });
   player.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 25_000);
   player.act({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }, 400_000);
@@ -195,7 +205,9 @@ it('the conclusion of a lost node says how long its pod was missing', () => {
   expect(stops[2]?.say).toBe('One of the 4 has the status NotReady.');
 });
 
-it('each stop tells its own consequence in a fitting picture, also while older trouble goes on', () => {
+it('each stop tells its own consequence in a fitting picture, also while older trouble goes on', {
+  tags: 'long',
+}, () => {
   const player = new Player({ seed: 1, workers: 2 });
   for (const line of [
     'create deployment web --image=nginx:1.27 --replicas=2',
@@ -229,7 +241,7 @@ it('a manifest that was applied becomes a file of the lesson', () => {
 it.each([
   [20, 0],
   [400, 1],
-])('a node that was off for %i seconds has lost %i pods, as in the run', (seconds, lost) => {
+])('a node that was off for %i seconds has lost %i pods, as in the run', { tags: 'long' }, (seconds, lost) => {
   const player = new Player({ seed: 1, workers: 2 });
   player.type('kubectl create deployment web --image=nginx:1.27 --replicas=2', 25_000);
   player.act({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }, seconds * 1000);
@@ -241,7 +253,7 @@ it.each([
   expect(Math.abs((runs[2]?.since ?? 0) - (runs[1]?.since ?? 0) - seconds * 1000)).toBeLessThan(1_500);
 });
 
-it('a command that was still running does not delay what was done meanwhile', () => {
+it('a command that was still running does not delay what was done meanwhile', { tags: 'long' }, () => {
   const player = new Player({ seed: 1, workers: 1 });
   player.type('sleep 20; kubectl label node kind-worker last=slow --overwrite', 5_000);
   player.act({ act: 'type', terminal: '2', text: 'kubectl label node kind-worker last=quick --overwrite\n' }, 30_000);
@@ -261,7 +273,7 @@ it('hurried commands can each be given the time to finish', () => {
   expect(draft.stops[1]?.output).toContain('node/kind-worker drained');
 });
 
-it('a stopped scheduler is never said to lead, and is shown as the reason for Pending pods', () => {
+it('a stopped scheduler is never said to lead, and is shown as the reason for Pending pods', { tags: 'long' }, () => {
   const player = new Player({ seed: 1, workers: 1 });
   player.type('kubectl create deployment web --image=nginx:1.27');
   player.type('ssh kind-control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root');

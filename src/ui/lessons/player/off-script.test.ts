@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it, vi } from 'vitest';
 import type { LineListeners } from '../../../client/engine-connection.ts';
 import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';

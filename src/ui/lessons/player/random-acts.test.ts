@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /**
  * Plays lessons with acts that they do not ask for. SEED chooses the acts and a sample of the lessons, and LESSONS is
  * a pattern for their paths instead: `LESSONS=.` plays all.
@@ -6,7 +8,7 @@
 import { expect, it, vi } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../../scripts/texts/lesson-files.ts';
 import type { LineListeners } from '../../../client/engine-connection.ts';
-import { SEED } from '../../../engine/testing/effort.ts';
+import { SEED, sampleInCi } from '../../../engine/testing/effort.ts';
 import { isWorkedOn } from '../../../lessons/format/homework.ts';
 import { hashOf } from '../../../lessons/format/variation.ts';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
@@ -95,7 +97,7 @@ function randomAct(key: string): Step {
   return pick(acts.filter(Boolean), 'act') as Step;
 }
 
-it.each(paths)('%s says nothing false, and always has a way on', { timeout: 600_000 }, async (path) => {
+it.each(sampleInCi(paths, 1))('%s says nothing false, and always has a way on', { timeout: 600_000 }, async (path) => {
   const lesson = lessonAt(path);
   const faults: string[] = [];
   let done: Step[] = [];

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { releasedIds, releasedTextsOf } from '../../../../scripts/texts/released-lessons.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';

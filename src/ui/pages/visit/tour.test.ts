@@ -1,7 +1,10 @@
+// @module-tag slow
+
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createWorkerSource } from '../../../client/client.ts';
 import type { LineListeners } from '../../../client/engine-connection.ts';
+import { sampleInCi } from '../../../engine/testing/effort.ts';
 import { record } from '../../../headless/record-visit.ts';
 import type { ToWorker } from '../../../model/channel/messages.ts';
 import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
@@ -136,7 +139,7 @@ it('adds one component at a time, until the last step shows the rest', () => {
     expect(componentsAt(step) - componentsAt(STEPS[i] as Step)).toBeLessThan(2);
 });
 
-it.each([1, 2, 3])(
+it.each(sampleInCi([1, 2, 3], 1))(
   'says only what is true and reaches its end, with random plugs and Back (seed %i)',
   async (seed) => {
     const dice = fc.sample(fc.noBias(fc.nat(599)), { seed, numRuns: 2_000 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from 'vitest';
 import type { ValidatingAdmissionPolicy } from '../../../../model/api/generated/types.ts';
 import { createCluster } from '../../../index.ts';

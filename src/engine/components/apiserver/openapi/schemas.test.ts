@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it, vi } from 'vitest';
 
 it('names every struct by its package, even if a missing part has interrupted the first request', async () => {

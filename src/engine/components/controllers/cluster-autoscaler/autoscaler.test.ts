@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Event, Node, Pod } from '../../../../model/api/generated/types.ts';
 import { viewOf } from '../../../../model/views/components.ts';

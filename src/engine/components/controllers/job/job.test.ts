@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from 'vitest';
 import type { Job } from '../../../../model/api/generated/types.ts';
 import { endOf } from '../../../api/jobs.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** At the stops of both lectures, a detour keeps a picture only if that shows what happens, and keeps every colour. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

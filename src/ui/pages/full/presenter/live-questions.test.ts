@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Each "Try live" in the notes of the short lecture has the answer that the notes promise. */
 import { beforeAll, expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';

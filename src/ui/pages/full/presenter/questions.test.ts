@@ -1,8 +1,10 @@
+// @module-tag slow
+
 /** Wherever a student asks "What if…?", the users fare as they would with a real cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
-import { SEED } from '../../../../engine/testing/effort.ts';
+import { SEED, sampleInCi } from '../../../../engine/testing/effort.ts';
 import { filesAt } from '../../../../lessons/format/stop-files.ts';
 import { enter } from '../../../../lessons/play/stops.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
@@ -128,5 +130,5 @@ describe.each<Start>([
     start = open();
   });
 
-  it.each(questions)('what if $whatIf', (question) => ask(start, question));
+  it.each(sampleInCi(questions, 4))('what if $whatIf', (question) => ask(start, question));
 });

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createWorkerSource } from '../../../../client/client.ts';
 import type { LineListeners } from '../../../../client/engine-connection.ts';

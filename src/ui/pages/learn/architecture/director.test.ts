@@ -1,6 +1,9 @@
+// @module-tag slow
+
 import { expect, test, vi } from 'vitest';
 import { createWorkerSource } from '../../../../client/client.ts';
 import type { LineListeners } from '../../../../client/engine-connection.ts';
+import { sampleInCi } from '../../../../engine/testing/effort.ts';
 import { TEXT, WEB } from '../../../../lessons/course/architecture.ts';
 import type { ToWorker } from '../../../../model/channel/messages.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
@@ -44,12 +47,17 @@ async function answer(): Promise<string> {
   }
 }
 
-test.each([
-  ['work', undefined, TEXT.worked.all],
-  ['work', 'kubelet', TEXT.worked.kubelet],
-  ['stop', 'etcd', TEXT.without.etcd(3)],
-  ['stop', undefined, TEXT.nodeDies.replaced],
-] as const)('the demo "%s" of %s says the same sentences forwards and backwards', async (mode, part, ending) => {
+test.each(
+  sampleInCi(
+    [
+      ['work', undefined, TEXT.worked.all],
+      ['work', 'kubelet', TEXT.worked.kubelet],
+      ['stop', 'etcd', TEXT.without.etcd(3)],
+      ['stop', undefined, TEXT.nodeDies.replaced],
+    ] as const,
+    1,
+  ),
+)('the demo "%s" of %s says the same sentences forwards and backwards', async (mode, part, ending) => {
   await director.show('rest', part);
   await director.show(mode, part, 'nothing');
   await until(() => said() !== undefined);

@@ -1,8 +1,10 @@
+// @module-tag slow
+
 /** Spoils the solutions of the built-in lessons in one place each, and checks that the feedback is about that place. */
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/texts/lesson-files.ts';
 import type { SimulatedCluster } from '../../../../engine/cluster.ts';
-import { everyThirdInCi } from '../../../../engine/testing/effort.ts';
+import { sampleInCi } from '../../../../engine/testing/effort.ts';
 import { COURSE } from '../../../../lessons/course/course.ts';
 import type { StopData } from '../../../../lessons/format/calls.ts';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
@@ -107,7 +109,7 @@ function adviceOnSlips(path: string): Advised[] {
   return found;
 }
 
-it.each(everyThirdInCi(PATHS))(
+it.each(sampleInCi(PATHS, 8))(
   'a slip in a task of %s is named',
   (path) => {
     const all = adviceOnSlips(`src/lessons/course/${path}.yaml`);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from 'vitest';
 import { run } from './index.ts';
 import { LIMITS, type Ran } from './job.ts';
