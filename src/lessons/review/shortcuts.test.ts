@@ -143,32 +143,26 @@ it('a reboot starts a kubelet that a fault has stopped', () => {
   expect(earns(lessonWith({ name: 'Repair', prepare, tasks }), line)).toBe(true);
 });
 
-it(
-  'the suggestion for a drain passes one that is piped through head, after a skipped repair',
-  { tags: 'long' },
-  () => {
-    const repair = {
-      name: 'Repair',
-      prepare: ['kubectl create deployment api --image=nginx:no-such-tag --replicas=2'],
-      tasks: [
-        {
-          text: 'Repair api.',
-          until: { pods: 'app=api', are: 'ready', count: 2 },
-          solution: ['kubectl set image deployment api nginx=nginx:1.27'],
-        },
-      ],
-    };
-    const drain = 'kubectl drain kind-worker --ignore-daemonsets';
-    const lessonFor = (until: unknown): Lesson => ({
-      ...lessonWith(repair, { name: 'Drain', tasks: [{ text: 'Drain kind-worker.', until, solution: [drain] }] }),
-      cluster: { workers: 2 },
-    });
-    const doubts = doubtsIn(lessonFor({ objects: 'Node/kind-worker', where: { 'spec.unschedulable': true } }));
-    const tighter = doubts.find((doubt) => doubt.stop === 1 && doubt.tighter)?.tighter ?? '';
-    const lesson = lessonFor(load(tighter.replace(/^until:/, '')));
-    const done = (line: string) =>
-      gradeOf({ lesson, work: new Student(lesson).next().type(line, 40).handIn() }).done[1];
-    expect([done(`${drain} | head -2`), done('kubectl cordon kind-worker')], tighter).toEqual([true, false]);
-  },
-  120_000,
-);
+it('the suggestion for a drain passes one that is piped through head, after a skipped repair', { tags: 'long' }, () => {
+  const repair = {
+    name: 'Repair',
+    prepare: ['kubectl create deployment api --image=nginx:no-such-tag --replicas=2'],
+    tasks: [
+      {
+        text: 'Repair api.',
+        until: { pods: 'app=api', are: 'ready', count: 2 },
+        solution: ['kubectl set image deployment api nginx=nginx:1.27'],
+      },
+    ],
+  };
+  const drain = 'kubectl drain kind-worker --ignore-daemonsets';
+  const lessonFor = (until: unknown): Lesson => ({
+    ...lessonWith(repair, { name: 'Drain', tasks: [{ text: 'Drain kind-worker.', until, solution: [drain] }] }),
+    cluster: { workers: 2 },
+  });
+  const doubts = doubtsIn(lessonFor({ objects: 'Node/kind-worker', where: { 'spec.unschedulable': true } }));
+  const tighter = doubts.find((doubt) => doubt.stop === 1 && doubt.tighter)?.tighter ?? '';
+  const lesson = lessonFor(load(tighter.replace(/^until:/, '')));
+  const done = (line: string) => gradeOf({ lesson, work: new Student(lesson).next().type(line, 40).handIn() }).done[1];
+  expect([done(`${drain} | head -2`), done('kubectl cordon kind-worker')], tighter).toEqual([true, false]);
+});

@@ -146,21 +146,18 @@ it('a harmless change ends on its answer, which stays beyond the time that it ha
   expect(await headlines(5)).toEqual(['answer']);
 }, 120_000);
 
-it(
-  'End reaches the answer also if it is pressed before the story and the answer are known',
-  { tags: 'long' },
-  async () => {
-    await leave(LECTURE, 'A node is drained');
-    await headlines(1);
-    const typed = type('ssh kind-worker2 systemctl stop kubelet');
-    move(session, 'result');
-    await typed;
-    const seen = await headlines(15, true);
-    expect(seen).toContain('answer');
-    expect(seen).not.toContain('nodes-silent');
-  },
-  120_000,
-);
+it('End reaches the answer also if it is pressed before the story and the answer are known', {
+  tags: 'long',
+}, async () => {
+  await leave(LECTURE, 'A node is drained');
+  await headlines(1);
+  const typed = type('ssh kind-worker2 systemctl stop kubelet');
+  move(session, 'result');
+  await typed;
+  const seen = await headlines(15, true);
+  expect(seen).toContain('answer');
+  expect(seen).not.toContain('nodes-silent');
+});
 
 it('End goes straight to the answer, without the last step', async () => {
   await leave(LECTURE, 'A pod is deleted');
