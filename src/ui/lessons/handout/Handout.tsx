@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { SEED } from '../../kit/address.ts';
 import { Button } from '../../kit/Button.tsx';
+import { LanguageSwitch } from '../../kit/LanguageSwitch.tsx';
 import form from '../../kit/Form.module.css';
 import { useStyleSheet } from '../../kit/use-style-sheet.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
@@ -59,6 +60,7 @@ export default function Handout({ lesson: given }: { readonly lesson?: Lesson })
             {TEXT.withNotes}
           </label>
         )}
+        <LanguageSwitch />
         <Button look="primary" disabled={done !== undefined || lesson === undefined} onClick={() => print()}>
           {TEXT.print}
         </Button>
