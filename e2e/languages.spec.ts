@@ -104,6 +104,7 @@ const PAGES = [
   ['learn/index.html?', 'main'],
   ['learn/architecture.html?', '[data-part^="plug/"]'],
   ['learn/first-pod.html?#1', '.xterm'],
+  ['learn/services.html?#3', '.cm-editor'],
 ] as const;
 
 test('text that overlaps is found, unless a panel hides it or it is scrolled away', async ({ page }) => {

@@ -65,7 +65,7 @@ export const cutText = (page: Page): Promise<string[]> =>
 /** The pairs of texts that are painted into each other. A panel that hides the text beneath it does not count. */
 export const overlappingText = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
-    const lines: { element: Element; text: string; box: DOMRect }[] = [];
+    const lines: { node: Node; element: Element; text: string; box: DOMRect }[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const { parentElement: element, textContent } = walker.currentNode;
@@ -76,7 +76,12 @@ export const overlappingText = (page: Page): Promise<string[]> =>
       range.selectNode(walker.currentNode);
       // A font's box is higher than its letters.
       for (const { x, y, width, height } of range.getClientRects())
-        lines.push({ element, text, box: new DOMRect(x, y + height / 5, width, height * 0.6) });
+        lines.push({
+          node: walker.currentNode,
+          element,
+          text,
+          box: new DOMRect(x, y + height / 5, width, height * 0.6),
+        });
     }
     const clipperOf = (element: Element): Element =>
       element.parentElement && getComputedStyle(element).overflow === 'visible'
@@ -102,6 +107,8 @@ export const overlappingText = (page: Page): Promise<string[]> =>
         const [left, right] = [Math.max(one.box.left, other.box.left), Math.min(one.box.right, other.box.right)];
         const [top, bottom] = [Math.max(one.box.top, other.box.top), Math.min(one.box.bottom, other.box.bottom)];
         if (right - left < 2 || bottom - top < 1) return [];
+        // A line that ends in an ellipsis has two boxes.
+        if (one.node === other.node && one.box.top === other.box.top) return [];
         // Scenes have their own tests.
         if (one.element.closest('svg') && other.element.closest('svg')) return [];
         const isSeen = areBothSeen(one.element, other.element, (left + right) / 2, (top + bottom) / 2);
