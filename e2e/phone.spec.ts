@@ -184,6 +184,14 @@ test('a whole Deployment is written by tapping', { tag: '@long' }, async ({ page
   await expect(button(page, ONWARD)).toBeEnabled();
 });
 
+test('a second file opens at the line that its task marks', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/configmaps.html#1');
+  await tab(page, 'config.yaml').tap();
+  await apply(page).tap();
+  await button(page, say('tasks.file.open', { name: 'shop.yaml' })).tap();
+  await expectUncovered(line(page, 'configMapRef'));
+});
+
 test('a challenge keeps the statement of its problem in sight', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/nothing-rolls-out.html?seed=1#1');
   const statement = page.locator('main h1 + p');

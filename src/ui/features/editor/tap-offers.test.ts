@@ -13,9 +13,14 @@ const objects = [
 ];
 
 const linesAfter = (text: string, sources: Partial<OfferSources> = {}): string[] =>
-  tapOffersAt(text, text.length, { definitions: undefined, objects, code: [], numbers: [], ...sources }).map(
-    ({ line }) => line,
-  );
+  tapOffersAt(text, text.length, {
+    definitions: undefined,
+    objects,
+    manifests: objects,
+    code: [],
+    numbers: [],
+    ...sources,
+  }).map(({ line }) => line);
 
 it('offers the other values that a field has in the cluster', () => {
   expect(linesAfter('selector:\n  app: shop')).toEqual(['  app: blog']);
@@ -65,7 +70,7 @@ spec:
   const { definitions } = cluster.request({ method: 'GET', path: '/openapi/v2' }).body as { definitions: Definitions };
   const sources = {
     definitions,
-    objects: objectsIn({
+    ...objectsIn({
       keysOfKind: (kind) => (kind === 'Deployment' ? ['Deployment/default/shop'] : []),
       object: () => cluster.list('Deployment', 'default')[0] as never,
     }),

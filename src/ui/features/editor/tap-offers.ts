@@ -1,4 +1,5 @@
 /** What a touch screen offers for a line of YAML, so that it does not have to be typed. */
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import { lastApplied } from '../../../model/dump/written.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { indentOf, keysAtEnd } from '../../../model/text/yaml-keys.ts';
@@ -14,6 +15,8 @@ export interface TapOffer {
 export interface OfferSources {
   readonly definitions: Definitions | undefined;
   readonly objects: readonly object[];
+  /** The same as they were written, without the server's defaults. */
+  readonly manifests: readonly object[];
   /** The code and the numbers in the task's text. */
   readonly code: readonly string[];
   readonly numbers: readonly string[];
@@ -27,17 +30,24 @@ const KINDS = 'Pod Service Deployment StatefulSet ConfigMap Secret PersistentVol
   ' ',
 );
 
-/** The reader's objects, without the server's defaults if they come from a file. Of a Secret only the name can be seen. */
-export const objectsIn = (state: Pick<ClusterState, 'keysOfKind' | 'object'>): object[] =>
-  KINDS.flatMap((kind) => state.keysOfKind(kind))
+/** The reader's objects. Of a Secret only the name can be seen. */
+export function objectsIn(
+  state: Pick<ClusterState, 'keysOfKind' | 'object'>,
+): Pick<OfferSources, 'objects' | 'manifests'> {
+  const own = KINDS.flatMap((kind) => state.keysOfKind(kind))
     .filter((key) => !OF_THE_SYSTEM.test(key) && !/\/(kubernetes|default|kube-root-ca\.crt)$/.test(key))
-    .flatMap((key) => state.object(key) ?? [])
-    .map((one) => ({
-      kind: one.kind,
-      // Nobody refers to a generated name.
-      metadata: { name: one.metadata.generateName ? undefined : one.metadata.name, labels: one.metadata.labels },
-      spec: ((lastApplied(one) ?? one) as { spec?: unknown }).spec,
-    }));
+    .flatMap((key) => state.object(key) ?? []);
+  const brief = ({ kind, metadata: { name, generateName, labels } }: KubernetesObject, version: unknown): object => ({
+    kind,
+    // Nobody refers to a generated name.
+    metadata: { name: generateName ? undefined : name, labels },
+    spec: (version as { spec?: unknown }).spec,
+  });
+  return {
+    objects: own.map((one) => brief(one, one)),
+    manifests: own.map((one) => brief(one, lastApplied(one) ?? one)),
+  };
+}
 
 interface PlainField {
   /** Its own key is the last. */
@@ -177,13 +187,12 @@ interface Choice extends TapOffer {
 
 /** The fields or labels that a line with this indentation can have, the likeliest first. */
 function choicesAfter(above: string, indent: string, below: string, sources: OfferSources): Choice[] {
-  const { definitions, objects, code } = sources;
+  const { definitions, objects, manifests, code } = sources;
   const before = above + indent;
   const { keys } = keysAtEnd(before);
-  const used = fieldsIn(objects);
   const fields = definitions ? fieldOffersAt(definitions, before + below, before.length) : [];
   if (fields.length === 0 && LABELS.test(keys.at(-1) ?? '')) {
-    const labels = used
+    const labels = fieldsIn(objects)
       .filter((one) => one.keys.at(-2) === 'labels' && !one.keys.at(-1)?.endsWith('-hash'))
       .map((one) => `${one.keys.at(-1)}: ${one.value}`);
     const told = pairsIn(code).map(({ key, value }) => `${key}: ${value}`);
@@ -192,7 +201,9 @@ function choicesAfter(above: string, indent: string, below: string, sources: Off
       .filter((label) => !isPlaceholder(label.replace(': ', '=')) && !written.includes(label.split(':')[0] ?? ''))
       .map((label) => ({ label, line: indent + label, isExpected: written.length === 0 || told.includes(label) }));
   }
-  const inUse = used.filter((one) => keys.every((key, i) => one.keys[i] === key)).map((one) => one.keys[keys.length]);
+  const inUse = fieldsIn(manifests)
+    .filter((one) => keys.every((key, i) => one.keys[i] === key))
+    .map((one) => one.keys[keys.length]);
   const weightOf = ({ label, isRequired, description }: FieldOffer): number =>
     8 * Number(code.some((one) => one.split(/\W+/).includes(label))) +
     4 * Number(isRequired === true) +

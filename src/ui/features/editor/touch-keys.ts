@@ -121,7 +121,7 @@ export const touchKeys = (session: Session): Extension => [
     dom.addEventListener('mousedown', (event) => event.preventDefault());
     const offer = async (): Promise<void> => {
       const definitions = await definitionsOf(session);
-      const sources = { definitions, objects: objectsIn(session.mirror), code: codeInTask(), numbers: numbersInTask() };
+      const sources = { definitions, ...objectsIn(session.mirror), code: codeInTask(), numbers: numbersInTask() };
       const all = tapOffersAt(view.state.doc.toString(), lineOf(view).to, sources);
       offers.replaceChildren(...all.map(({ label, line }) => buttonOf(label, () => rewrite(view, line))));
       offers.scrollLeft = 0;

@@ -159,13 +159,16 @@ function File({ file: { name, text, original, edition }, isShown, isBrief, mark 
 /** Feedback on an error changes the editor's size just after the cursor has gone to the faulty line. */
 function keepCursorInSight(view: EditorView): () => void {
   const { scrollDOM } = view;
-  const observer = new ResizeObserver(() => {
+  const isCutOff = (): boolean => {
     const { head } = view.state.selection.main;
     const { top, bottom } = view.lineBlockAt(head);
     const { scrollTop, clientHeight } = scrollDOM;
     const margin = view.defaultLineHeight;
-    if (top - margin <= scrollTop || bottom + margin > scrollTop + clientHeight) scrollToLineAt(view, head);
-  });
+    return top - margin <= scrollTop || bottom + margin > scrollTop + clientHeight;
+  };
+  const reveal = (isNeeded: boolean): void => void (isNeeded && scrollToLineAt(view, view.state.selection.main.head));
+  // An editor that was hidden until now has only guessed the height of its lines.
+  const observer = new ResizeObserver(() => view.requestMeasure({ read: isCutOff, write: reveal }));
   observer.observe(scrollDOM);
   return () => observer.disconnect();
 }
