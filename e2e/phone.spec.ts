@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { button, prompt } from './keys.ts';
-import { builtIn } from './lesson-text.ts';
+import { builtIn, hintText, stopAt } from './lesson-text.ts';
 import { ONWARD, openTask, picture, untilTaskIsDone } from './stops.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -129,7 +129,8 @@ test('a file is corrected by tapping, and the picture shows what Apply did', { t
   await apply(page).tap();
   await expectPicture(page);
   // The nodes' rules follow a moment later.
-  await expect(picture(page)).toContainText('Welcome');
+  await expect(page.getByRole('main')).toContainText(hintText(stopAt(builtIn('services'), 3), 2, 1));
+  await expect(picture(page)).toContainText(like('ideas/request.earlier'));
   await button(page, say('tasks.sendRequest')).tap();
   await expectUncovered(button(page, ONWARD), 44);
 });

@@ -85,7 +85,6 @@ stops:
 
   - name: The pods are replaced
     view: idea/request
-    shop: true
     choices: { requests: typed }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
     assumes: { intro: [shop, requests], say: [requests] }
@@ -120,7 +119,6 @@ stops:
     say: Callers need a name that stays. That is a Service.
 
   - name: Two ports
-    shop: false
     edit: service.yaml
     touch: [targetPort]
     choices: { requests: own }
