@@ -13,7 +13,11 @@ const LANE = 2 * PAD;
 /** An etcd with several members has a line of its own. */
 const onOwnLines = ({ etcd }: Plane): Member[] => (etcd?.replicas.length ? [etcd] : []);
 
-const buttonsOf = ({ outside }: Plane): Member[] => outside.filter(({ id, mode }) => id === 'add' || mode === 'down');
+/** A cloud that works has room only in a picture that leaves out the other controllers. */
+const buttonsOf = ({ outside, controllers }: Plane): Member[] =>
+  outside.filter(
+    ({ id, mode, icon }) => id === 'add' || mode === 'down' || (icon === 'cloud' && controllers.length === 0),
+  );
 
 const clientOf = ({ you, programs }: Plane): Member | undefined =>
   programs.at(-1) ?? (you && { ...you, names: you.names.slice(-1) });
