@@ -50,8 +50,9 @@ test.describe('on a phone', { tag: '@long' }, () => {
       await expect(picture(page)).toContainText(String(replicas));
     }
     await expect(page.getByRole('heading', { name: taskText(stop, 2) })).toBeInViewport();
-    // The stop does not allow deleting a pod, so a tap only asks about it.
+    // The stop does not allow deleting a pod, so a tap only offers to describe it.
     await picture(page).locator('[data-part^="Pod/"]').first().tap();
+    await page.getByRole('button', { name: `${say('tasks.run')}: kubectl describe pod` }).tap();
     await expect(page.getByRole('log')).toContainText('kubectl describe pod');
     await expect(page.getByRole('log')).not.toContainText('kubectl delete');
   });
