@@ -1,6 +1,0 @@
-// @module-tag slow
-// @module-tag first
-
-import { playSeeds } from './play-seeds.ts';
-
-playSeeds('kind', 91, 180);
