@@ -14,4 +14,5 @@ export const numbersInTask = (): string[] =>
   textsOf('h2, p, li').flatMap((text) => text.match(/(?<![\w.:-])\d+(?![\w:-]|\.\d)/g) ?? []);
 
 /** The reader has to put something else in the place of such a word. */
-export const isPlaceholder = (word: string): boolean => /…|<.*>|(^|[/=])(NAME|POD|NODE|VERB|TYPE)$/.test(word);
+export const isPlaceholder = (word: string): boolean =>
+  /…|<.*>|(^|[/=])(NAME|NAMESPACE|POD|NODE|VERB|TYPE)$/.test(word);

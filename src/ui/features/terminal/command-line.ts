@@ -1,3 +1,4 @@
+import { isPlaceholder } from '../../kit/task-words.ts';
 import type { Session } from '../../session/session.ts';
 import type { Screen } from './screen.ts';
 import { terminalsStore, type } from './terminals.ts';
@@ -6,7 +7,6 @@ import { remember, typedOf } from './typed.ts';
 
 const MOST_PASTED = 1_000_000;
 const MOST_OFFERS = 40;
-const PLACEHOLDER = /(?<= )(NAME|NAMESPACE|POD|NODE)( |$)/;
 
 /**
  * Edits the line before it is sent. It is an ordinary input, so that screen readers, phones and input methods work as
@@ -76,16 +76,17 @@ export class CommandLine {
   /** Puts a whole word in the place of the one that is being typed. */
   choose(word: string): void {
     this.replaceWord(/[/=]$/.test(word) ? word : `${word} `);
-    this.openPlaceholder();
   }
 
   /** Puts a command at the prompt without running it. The cursor takes the place of its dots, if it has any. */
   offer(command: string): void {
-    const [before = '', ...after] = command.includes('…') ? command.split('…') : [`${command} `];
+    const words = command.split(' ');
+    // On a touch screen it ends before a word such as NAME, so that the names are offered, and then its other words.
+    const known = this.onEdit && words.some(isPlaceholder) ? words.slice(0, words.findIndex(isPlaceholder)) : words;
+    const [before = '', ...after] = command.includes('…') ? command.split('…') : [`${known.join(' ')} `];
     // On a touch screen the keyboard opens only for the dots. Other words can be tapped.
     if (before !== '' && (after.length > 0 || !this.onEdit)) this.input.focus();
     this.set(before, after.join('…'));
-    if (after.length === 0) this.openPlaceholder(0);
   }
 
   /** Takes keys that were pressed elsewhere. Each line feed enters its line. */
@@ -103,13 +104,6 @@ export class CommandLine {
 
   eraseWord(): void {
     this.set(this.before.replace(/\S*\s*$/, ''), this.after);
-  }
-
-  /** On a touch screen, the cursor takes the place of the next word such as NAME, so that the words for it are offered. */
-  private openPlaceholder(from = this.before.length): void {
-    const { value } = this.input;
-    const found = this.onEdit && PLACEHOLDER.exec(value.slice(from));
-    if (found) this.set(value.slice(0, from + found.index), value.slice(from + found.index + found[0].length));
   }
 
   private replaceWord(text: string, note?: string): void {
