@@ -5,6 +5,7 @@ import { type Beat, involvedIn } from './protocol/story.ts';
 /** What the map adds to its nodes and pods where a lesson's `show` names it. */
 export const MAP_DETAILS = [
   'calls',
+  'entrances',
   'capacity',
   'storage',
   'addresses',

@@ -27,6 +27,8 @@ export interface PictureQueries {
   containerContents(about: ContentsQuestion): ContainerContents | null;
   /** Its recent runs, oldest first. */
   containerRuns(about: ContainerName): readonly ContainerRun[];
+  /** The ID of its user. Null while it does not run, or if the model has only guessed the user of its image. */
+  containerUser(about: ContainerName): number | null;
   writtenFiles(about: ContainerName): WrittenFiles;
   /** The files that were written below a directory. Null while the node is off. */
   filesOnNode(about: { readonly node: string; readonly path: string }): readonly string[] | null;

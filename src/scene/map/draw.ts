@@ -13,6 +13,7 @@ import { addCapacity } from './drawing/capacity.ts';
 import { addChain } from './drawing/chain.ts';
 import { addChips } from './drawing/chips.ts';
 import { addControlPlane } from './drawing/control-plane.ts';
+import { addFiles } from './drawing/files.ts';
 import { addHeadings } from './drawing/headings.ts';
 import { addNodes } from './drawing/nodes.ts';
 import { addOwnerLines } from './drawing/owners.ts';
@@ -82,7 +83,7 @@ function addParts(map: MapDrawing, strip: ChainList | undefined): void {
   addAgents(map);
   if (layout.plane) addWires(map, layout.plane);
   addUsers(map);
-  const corner = addAlerts(map);
+  const corner = addFiles(map, addAlerts(map));
   addRemarks(map);
   addChain(map, corner, strip);
   addBeads(map, ways, calls);

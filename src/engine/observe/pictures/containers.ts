@@ -11,7 +11,7 @@ import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { claimPathOf } from '../../components/kubelet/claims.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
 import { hostPathOf } from '../../components/kubelet/volumes.ts';
-import { filesOf } from '../../components/runtime/files.ts';
+import { filesOf, userOf } from '../../components/runtime/files.ts';
 import { layerOf } from '../../components/runtime/node-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Disk } from '../../os/shell/disk.ts';
@@ -43,6 +43,12 @@ export function containerContents({ kernel }: Inspected, about: ContentsQuestion
     variables: Object.fromEntries(variables.map(({ key, value }) => [key, value])),
     files: Object.fromEntries(about.files.map((path) => [path, files.readFile(path)])),
   };
+}
+
+export function containerUser({ kernel }: Inspected, about: ContainerName): number | null {
+  const { running } = find(kernel, about);
+  const user = running && userOf(running);
+  return user === undefined || user.isAssumed ? null : user.uid;
 }
 
 function filesBelow(disk: Disk, root: string): string[] {

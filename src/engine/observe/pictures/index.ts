@@ -3,7 +3,14 @@
 import type { AnswerOf, PictureQuery, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
 import { access, rights, whoMay } from './access.ts';
 import { containerUse, nodeLoad, nodeUse } from './container-use.ts';
-import { containerContents, containerRuns, filesOnNode, wasVolumeDeleted, writtenFiles } from './containers.ts';
+import {
+  containerContents,
+  containerRuns,
+  containerUser,
+  filesOnNode,
+  wasVolumeDeleted,
+  writtenFiles,
+} from './containers.ts';
 import { daemonExclusions } from './daemon-nodes.ts';
 import { deletionsOf } from './deletions.ts';
 import { drainProgress } from './drain-progress.ts';
@@ -30,6 +37,7 @@ const ANSWERS: {
   reach,
   containerContents,
   containerRuns,
+  containerUser,
   filesOnNode,
   wasVolumeDeleted,
   writtenFiles,

@@ -62,9 +62,10 @@ files:
             - secretRef: { name: payment }
 stops:
   - name: The shop is slow
-    view: idea/cluster
+    view: idea/limits/Pod/default/shop
     show: [workers, users, objects]
     objects: [used]
+    shop: true
     mark: cpu
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
@@ -96,8 +97,6 @@ stops:
     say: A limit is the most that a container may use, even on an idle node.
 
   - name: More CPU
-    view: idea/limits/Pod/default/shop
-    shop: true
     touch: [cpu]
     speed: 5
     assumes: { intro: [shop] }
@@ -162,7 +161,7 @@ stops:
     say: The node threw out the shop, although the report is far larger. Pods that use more than they have reserved go first.
 
   - name: Three classes
-    view: idea/cluster
+    choices: { classes: shown }
     mark: QoS
     assumes: { intro: [report, requests], say: [report, requests] }
     intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits, for CPU and memory. Burstable is all the rest.
@@ -188,6 +187,7 @@ stops:
     say: A Guaranteed pod can never use more than it has reserved, so it is among the last to be evicted.
 
   - name: Protect the shop
+    view: idea/cluster
     edit: shop.yaml
     speed: 2
     prepare:

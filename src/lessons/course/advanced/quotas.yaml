@@ -83,7 +83,7 @@ stops:
     sayIf: { pods: app=trial, namespace: lab, count: 7 }
 
   - name: The lab starts again
-    view: idea/capacity/Deployment/default/shop
+    view: idea/namespaces/ResourceQuota/lab/budget
     shop: true
     speed: 2
     assumes: { intro: [7, 4, 3], say: [shop, 4, requests] }
@@ -122,7 +122,6 @@ stops:
     say: The shop is open. `kubectl get events -n lab` lists the refused pods.
 
   - name: A way around it?
-    view: idea/namespaces/ResourceQuota/lab/budget
     prepare:
       - kubectl scale deployment trial -n lab --replicas=2
       - sleep 10

@@ -35,9 +35,11 @@ files:
                 - secretRef: { name: payment }
 stops:
   - name: An intruder
-    view: idea/cluster
+    view: idea/pod/Deployment/default/shop
     show: [workers, users, objects]
     objects: [used]
+    shop: true
+    choices: { detail: user }
     prepare:
       - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create secret generic payment --from-literal=key=teapot123
@@ -61,8 +63,7 @@ stops:
     say: You are root, and can change any file of the shop, while the customers notice nothing. Many images run as root.
 
   - name: No more root
-    view: idea/pod/Deployment/default/shop
-    shop: true
+    choices: { detail: user }
     edit: shop.yaml
     mark: runAsNonRoot
     speed: 2
@@ -111,6 +112,7 @@ stops:
     say: The shop is very safe now, and closed. It needs a user to run as.
 
   - name: An ordinary user
+    choices: { detail: user }
     edit: shop.yaml
     mark: runAs
     speed: 2

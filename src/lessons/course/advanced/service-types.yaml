@@ -44,7 +44,7 @@ files:
 stops:
   - name: Locked out
     view: idea/cluster
-    show: [workers, users, objects]
+    show: [workers, users, objects, entrances]
     objects: [used]
     edit: service.yaml
     speed: 2

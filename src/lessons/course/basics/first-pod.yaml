@@ -187,6 +187,7 @@ stops:
       - wait: { pods: baker, are: ready }
       - wait: { pods: cook, are: ready }
       - wait: { pods: waiter, are: ready }
+      - sleep 4
     assumes: { intro: [shop], say: [cook] }
     intro: Three new pods have moved in beside your shop. They all look innocent, but one has stolen coins hidden inside.
     cook:

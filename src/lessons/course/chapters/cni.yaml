@@ -80,7 +80,7 @@ stops:
 
   - name: A call from another namespace
     choices: { layers: 'traffic,components' }
-    show: [workers]
+    show: [workers, calls]
     prepare:
       - heal: all
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
@@ -139,7 +139,7 @@ stops:
 
   - name: A node without its plugin
     view: map
-    choices: { layers: 'components' }
+    choices: { layers: 'components', shelf: hidden }
     show: [workers, cni, addresses]
     objects: [Deployment/shop, Service/shop]
     prepare:
@@ -157,7 +157,7 @@ stops:
     say: A new pod gets no address there, so its container cannot start. The node reports NotReady, as in a new cluster that has no plugin yet.
 
   - name: Inside the node
-    choices: { layers: 'components' }
+    choices: { layers: 'components', shelf: hidden }
     speed: 2
     assumes: { intro: [nodes], say: [nodes] }
     intro: Repair the node, and look at what the plugin builds for each pod.

@@ -102,6 +102,7 @@ stops:
 
   - name: A file and a crash
     view: idea/storage/Deployment/default/shop
+    choices: { pods: own }
     touch: [crash]
     speed: 2
     prepare:

@@ -11,6 +11,8 @@ cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
 stops:
   - name: A snapshot
     view: machines
+    show: [kubectl, etcd, workers, kubelet]
+    choices: { files: 'kind-control-plane:/opt/backup.db,/var/lib/restored' }
     prepare:
       - kubectl create deployment old --image=nginx:1.27
       - wait: { pods: app=old, are: ready }
@@ -22,6 +24,7 @@ stops:
     say: The snapshot has the Deployment `old`. After saving it, we deleted `old` and created `new`.
 
   - name: Restore the snapshot
+    choices: { files: 'kind-control-plane:/opt/backup.db,/var/lib/restored' }
     intro: '`etcdutl snapshot restore` unpacks a snapshot into a data directory.'
     question:
       ask: We restore the snapshot into `/var/lib/restored`. Which Deployments does the cluster have then?
@@ -43,6 +46,7 @@ stops:
     say: The command only wrote files. etcd goes on using the directory that its manifest names.
 
   - name: Switch etcd over
+    choices: { files: 'kind-control-plane:/opt/backup.db,/var/lib/restored' }
     intro: etcd is a static pod. When its manifest changes, the kubelet starts it again.
     question:
       ask: We point etcd's manifest at the restored directory. What happens to the running container of `new`?

@@ -34,6 +34,8 @@ stops:
 
   - name: A pod network
     show: [kubectl, etcd, controller-manager, scheduler, control-planes, workers, kubelet, cni]
+    objects: [DaemonSet]
+    choices: { shelf: hidden }
     intro: A network plugin comes as a DaemonSet that writes a file to `/etc/cni/net.d` on each node. Ours is kindnet, and its manifest is on the node.
     do:
       - ssh kind-control-plane cat /kind/manifests/default-cni.yaml | kubectl apply -f -
@@ -41,6 +43,7 @@ stops:
     say: The node is Ready, and CoreDNS can start.
 
   - name: A worker joins
+    choices: { shelf: hidden }
     intro: '`kubeadm token create --print-join-command` prints a command for the new machine. Its token lets that machine ask for a certificate.'
     question:
       ask: We run the join command on the worker. Does it get a pod network too?

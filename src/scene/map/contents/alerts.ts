@@ -5,6 +5,7 @@ import { componentOf } from '../../../model/machines/address.ts';
 import type { ActiveFault } from '../../../model/state/faults.ts';
 import { brokenText } from '../../../words/first-words.ts';
 import { listed } from '../../../words/lists.ts';
+import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { AGENTS_OF_FAULTS } from '../../kit/wires.ts';
@@ -14,6 +15,8 @@ import { COMPONENT_NAMES, COMPONENTS, type Component, outageOf } from './compone
 export interface Alert {
   readonly id: string;
   readonly words: string;
+  /** For where the words do not fit. It has only the end of a pod's generated name. */
+  readonly short?: string;
   /** The id of the fault that its button heals. */
   readonly fault?: string;
 }
@@ -33,11 +36,12 @@ export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean
   const earlier = focus.memory?.baseline?.faults ?? [];
   const faults = state.faults
     .filter((one) => one.since > state.now || !placesOf(one).some(isRed))
-    .map((one) => ({
-      id: `fault/${one.id}`,
-      words: earlier.includes(one.id) ? TEXT.ofStops(brokenText(one)) : brokenText(one),
-      fault: one.id,
-    }));
+    .map(({ id, fault }) => {
+      const said = (words: string): string => (earlier.includes(id) ? TEXT.ofStops(words) : words);
+      const pod = `Pod/${fault.target}`;
+      const short = state.object(pod) && said(brokenText({ fault: { ...fault, target: shortPodName(pod) } }));
+      return { id: `fault/${id}`, words: said(brokenText({ fault })), short, fault: id };
+    });
   const hasOwnAlert = (component: Component): boolean =>
     replicasOf(state, component).every(({ address }) =>
       state.faults.some(

@@ -3,7 +3,7 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { hostOf } from '../../../model/machines/address.ts';
-import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
@@ -180,7 +180,10 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       notes: parts.has('causes') ? notesOf(sheet, row, allCalls) : [],
       aside: asides.get(row),
       // A lesson that shows CoreDNS is not about its permissions and its priority.
-      chips: row.isSystem && !includes(focus, 'context') ? [] : chipsOf(state, wanted, row, others, ownEntrances),
+      chips:
+        (row.isSystem || isSystemKey(row.id)) && !includes(focus, 'context')
+          ? []
+          : chipsOf(state, wanted, row, others, ownEntrances),
       isSelected: selectedRows.includes(row),
       isNamed,
       stepsBack: litRows.some(({ isSystem }) => !isSystem) && !litRows.includes(row) && !hasFault,
@@ -225,7 +228,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       : undefined,
     agents,
     calls,
-    shelf: shelfOf(sheet, parts, others, shownRows),
+    shelf: sheet.choice('shelf') === 'hidden' ? [] : shelfOf(sheet, parts, others, shownRows),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),
     users,
     way,

@@ -62,7 +62,7 @@ export function addAlerts(map: MapDrawing): Rect {
 }
 
 /** Only its button repairs the fault, so that a stray click does not. */
-function addAlert({ sheet }: MapDrawing, { id, words, fault }: Alert, room: Rect): Rect {
+function addAlert({ sheet }: MapDrawing, { id, words, short = words, fault }: Alert, room: Rect): Rect {
   const wanted = widthOf(TEXT.repair) + 20;
   const rest = (room.width - INDENT - GAP - wanted - 4) * Math.floor(room.height / LINE);
   // The button gives way before the words are cut beyond recognition.
@@ -70,7 +70,8 @@ function addAlert({ sheet }: MapDrawing, { id, words, fault }: Alert, room: Rect
   const hasButton = fault !== undefined && hasRoom && !listsFindings(sheet.focus) && sheet.offers(`repair/${fault}`);
   const button = hasButton ? wanted : 0;
   const most = room.width - INDENT - GAP - button - 4;
-  const lines = wrap(words, { size: SMALL }, most, room.height / LINE);
+  const wrapped = (one: string): readonly string[] => wrap(one, { size: SMALL }, most, room.height / LINE);
+  const lines = wrapped(wrapped(words).some((one) => one.includes('…')) ? short : words);
   const width = Math.max(...lines.map((one) => widthOf(one)));
   const area = rect(room.x, room.y, INDENT + width + GAP + button + 4, lines.length * LINE + RECORD - LINE);
   const { y } = centre(area);

@@ -2,10 +2,11 @@
 
 import { splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
+import { isGood } from '../../../model/traffic/served.ts';
 import { listed } from '../../../words/lists.ts';
-import { SOFT } from '../../kit/colours.ts';
+import { BAD, GOOD, SOFT } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
-import { line } from '../../kit/sheet/marks.ts';
+import { arrow, line } from '../../kit/sheet/marks.ts';
 import { roomAround } from '../../kit/staging.ts';
 import { isOff } from '../contents/columns.ts';
 import { makesCall } from '../contents/order.ts';
@@ -65,8 +66,22 @@ export function addCalls(map: MapDrawing): CallTracks {
       );
     }
   }
+  if (areAllWanted) addDirectCalls(map);
   if (roomAround(sheet.focus).isSteady) for (const row of layout.rows) addComingCalls(map, row);
   return tracks;
+}
+
+/** A pod that calls another by its address passes no Service. */
+function addDirectCalls({ sheet, contents, places }: MapDrawing): void {
+  const latest = new Map(contents.requests.map((request) => [request.users, request]));
+  for (const request of latest.values()) {
+    const [from, to] = [request.sender, request.pod ?? ''].map((key) => places.get(key));
+    if (request.service !== undefined || from === undefined || to === undefined || from.row === to.row) continue;
+    const [start, end] = [centre(from.item.area), centre(to.item.area)];
+    const x = to.column.area.x + 19;
+    const points = [start, point(x, start.y), point(x, end.y), point(to.item.area.x - 3, end.y)];
+    sheet.lines(`call/${request.sender}`, arrow(points, isGood(request) ? GOOD : BAD, 5));
+  }
 }
 
 /** Until one of a CronJob's pods has made a call, there is nothing at which its line could begin. */

@@ -15,7 +15,7 @@ import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { hasTabs } from './row-controls.ts';
+import { columnForSign, hasTabs } from './row-controls.ts';
 import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
@@ -29,12 +29,15 @@ export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Po
   for (const row of map.layout.rows)
     for (const bar of row.bars) {
       if (!isDrawn(map, row, bar)) continue;
-      const sign = bar.isThin || !map.contents.parts.has('services') ? undefined : addSign(map, row, bar);
+      const sign = hasSign(map, row, bar) ? addSign(map, row, bar) : undefined;
       const callers = [...calls].flatMap(([id, points]) => (id.endsWith(` ${bar.id}`) ? points.slice(-1) : []));
       const start = sign ? [centre(sign)] : belowTab(map, row, bar);
       addPipe(map, row, bar, [...callers, ...start], sign !== undefined);
     }
 }
+
+const hasSign = (map: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean =>
+  map.contents.parts.has('services') && (!bar.isThin || columnForSign(map, row) !== undefined);
 
 /** Where a row's heading stands above its pods, a thin pipe begins below its tab. */
 function belowTab(map: MapDrawing, row: PlacedRow, { isThin, y }: PlacedBar): Point[] {
@@ -63,7 +66,7 @@ export const hasDrop = (bar: Bar, { pods }: Item): boolean =>
   pods.some(({ key, isFailing }) => bar.ready.has(key) || (isFailing && bar.isMain));
 
 /** It reaches all its drops and rules, and the places in `passes`. */
-function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readonly Point[], hasSign: boolean): void {
+function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readonly Point[], isSigned: boolean): void {
   const { sheet, contents, layout } = map;
   const colour = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
   const items = (map.cells.get(row.id) ?? []).flatMap((cell) => cell.items).filter((item) => hasDrop(bar, item));
@@ -99,7 +102,7 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
     : line(level, { stroke: colour, strokeWidth: width / 2, isDashed: true });
   sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
   for (const item of items) addDrop(map, row, bar, item, colour);
-  const isDeadEnd = isEntered && items.length === 0 && !hasSign && (contents.users?.served?.percent ?? 100) < 100;
+  const isDeadEnd = isEntered && items.length === 0 && !isSigned && (contents.users?.served?.percent ?? 100) < 100;
   if (isDeadEnd) sheet.add(`lost/${bar.id}`, cross(point(layout.top.landings[0]?.x ?? area.x, bar.y), 17));
 }
 
@@ -140,6 +143,8 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect
   const [first, second] = layout.columns;
   const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
   if (first === undefined) return { room: strip, x: centre(strip).x, align: 0.5 };
+  const free = bar.isThin ? columnForSign(map, row)?.area : undefined;
+  if (free) return { room: rect(free.x + GAP, row.cells.y, free.width - 2 * GAP, 30), x: centre(free).x, align: 0.5 };
   if (!hasRuleDots(map, bar)) {
     const alone = first.isPool ? (layout.top.landings[0] as Landing).x : right(first.area) - 90;
     const x = second ? (right(first.area) + second.area.x) / 2 : alone;
@@ -183,6 +188,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const width = Math.min(room.width, widthIn(form));
   const area = { ...room, x: clamp(x - align * width, room.x, right(room) - width), width };
   const isNamed = layout.side !== 'plane' && contents.roles.concerns(key);
+  const { y } = centre(area);
   const ink = trouble ? BAD : ON_APP;
   const [before, , after] = form;
   const start = area.x + Math.min(13, (width - widthOf(name, true)) / 2 > 4 ? 13 : 5);
@@ -195,13 +201,13 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
         ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2 }
         : { fill: mix(hueIn(row, row.colour), 68, '#ffffff') }),
     }),
-    text(point(start, bar.y), before.trim(), { ...style, width }),
-    text(point(start + widthOf(before), bar.y), name, {
+    text(point(start, y), before.trim(), { ...style, width }),
+    text(point(start + widthOf(before), y), name, {
       ...style,
       width: width - 2 * (start - area.x) - widthOf(before) + 2,
       isBold: true,
     }),
-    after !== undefined && text(point(right(area) - 13, bar.y), after, { ...style, width, align: 'end' }),
+    after !== undefined && text(point(right(area) - 13, y), after, { ...style, width, align: 'end' }),
   ];
   const spoken = hasCauses ? serviceLabel(state, service, contents.failures) : `Service ${name}`;
   const label = id === key ? spoken : TEXT.service.continued(spoken);

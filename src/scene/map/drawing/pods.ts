@@ -1,7 +1,6 @@
 /** The pods on their nodes. */
 
 import { keyIn } from '../../../model/objects/keys.ts';
-import { podState } from '../../../model/pods/pod-status.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, INK, mix, ON_APP, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
 import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
@@ -17,6 +16,7 @@ import { text } from '../../kit/sheet/type.ts';
 import { allowsAll, isRecorded } from '../../kit/staging.ts';
 import { podLabel } from '../../kit/status.ts';
 import { type LocalVolume, localVolumeOf } from '../contents/chips.ts';
+import { restartsOf } from '../contents/crashes.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf, type ShownPod } from '../contents/pod-looks.ts';
@@ -75,7 +75,10 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
   const drawing = [
     isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
-    !isCount && area.width >= LEAST.badge && showsRestarts(map) && restartCount(area, podState(pod).restarts, true),
+    !isCount &&
+      area.width >= LEAST.badge &&
+      showsRestarts(map) &&
+      restartCount(area, restartsOf(sheet.state, pod), true),
     // A pod that requests do not reach is not at fault.
     (wait !== undefined || blockingWallOf(map, item) === undefined) && cornerBadge(item, wait),
   ];

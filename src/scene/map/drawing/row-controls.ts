@@ -4,12 +4,13 @@ import { BAD, BRAND, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
 import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
-import { isRecorded } from '../../kit/staging.ts';
+import { isRecorded, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf } from '../contents/pod-looks.ts';
-import type { PlacedRow } from '../layout/rows.ts';
+import type { PlacedColumn } from '../layout/index.ts';
+import { MOST_ROOMY, type PlacedRow } from '../layout/rows.ts';
 import { TARGET } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
@@ -17,9 +18,20 @@ import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shar
 
 const TAB = TARGET + 3;
 
-/** A Service that has no line of its own is a tab before its row's name. */
-export const hasTabs = ({ contents }: MapDrawing, { bars }: PlacedRow): boolean =>
-  contents.parts.has('services') && bars.some(({ isThin }) => isThin);
+const LEAST_FOR_SIGN = 190;
+
+/** On a phone, a lesson's Service that has no line of its own puts its sign on a node that has none of the row's pods. */
+export function columnForSign({ sheet, layout, cells }: MapDrawing, row: PlacedRow): PlacedColumn | undefined {
+  const isRoomy = layout.side === 'none' && layout.rows.length <= MOST_ROOMY && row.bars.length === 1;
+  if (!isRoomy || !roomAround(sheet.focus).isShared) return undefined;
+  const taken = (cells.get(row.id) ?? []).filter(({ items }) => items.length > 0).map(({ column }) => column);
+  if (taken.length === 0) return undefined;
+  return layout.columns.find((column) => !taken.includes(column) && column.area.width >= LEAST_FOR_SIGN);
+}
+
+/** Otherwise such a Service is a tab before its row's name. */
+export const hasTabs = (map: MapDrawing, row: PlacedRow): boolean =>
+  map.contents.parts.has('services') && row.bars.some(({ isThin }) => isThin) && !columnForSign(map, row);
 
 /** A thin row's colour, which stands for its Service if it has one. Returns its width. */
 export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Rect): number {

@@ -26,6 +26,7 @@ export function addWires(map: MapDrawing, plane: PlaneLayout): void {
   const wires = withStep(all, step, numbered).map((wire) => withFault(sheet, wire));
   // Whole wires lie on top, so that the shared line stays whole while anything uses it.
   sheet.wires.push(...wires.filter(({ isDashed }) => isDashed), ...wires.filter(({ isDashed }) => !isDashed));
+  addMemberCuts(sheet, plane);
   for (const column of layout.columns) {
     addCut(map, column);
     addWriting(map, column);
@@ -100,6 +101,16 @@ function addCut({ sheet }: MapDrawing, { id, node }: PlacedColumn): void {
   const [at] = sheet.wires.find(({ machines }) => machines?.[0] === node)?.own ?? [];
   if (node !== undefined && at !== undefined && !isOff(sheet.state, node) && isCutOff(sheet.state, node))
     sheet.add(`cut/${id}`, badge(shifted(at, 0, -6), GLYPHS.scissors, BAD, 11));
+}
+
+/** The line of a component beside the API server is too short for its colour alone to be noticed. */
+function addMemberCuts(sheet: Sheet, plane: PlaneLayout): void {
+  for (const { id, link, points } of memberWires(sheet, plane)) {
+    const isCut = sheet.state.faults.some((one) => one.fault.kind === 'partition' && link && isBetween(one, link));
+    const [from, to] = points;
+    if (isCut && from && to)
+      sheet.add(`cut/${id}`, badge(point((from.x + to.x) / 2, (from.y + to.y) / 2), GLYPHS.scissors, BAD, 13));
+  }
 }
 
 /** While kube-proxy acts, an arrow leads from it up to the rule that it writes. */

@@ -3,6 +3,7 @@ import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
 import { ROOMS } from '../../../headless/lesson-pictures.ts';
 import { sceneOf } from '../../../headless/scene.ts';
 import { besideTask } from '../../../lessons/format/stop-picture.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { type Watched, watch } from '../../../testing/scenes/clusters.ts';
 import { textOf } from '../../../testing/scenes/flaws.ts';
 import '../../../words/index.ts';
@@ -75,6 +76,31 @@ describe('beside a task', () => {
     const { text } = await look(running([], { bare: true }), 'machines', { only: ['kubectl', 'workers', 'kubelet'] });
     expect(text()).toContain('not registered');
     expect(text()).not.toContain('kube-proxy');
+  });
+
+  it('a lesson can leave out the objects that affect no row', async () => {
+    expect((await look(shop, 'map', {})).text()).toContain('shop-greetings');
+    expect((await look(shop, 'map', { choices: { shelf: 'hidden' } })).text()).not.toContain('shop-greetings');
+  });
+
+  it('the files that a lesson names appear once they exist', async () => {
+    const watched = running(['ssh kind-worker touch /opt/backup.db']);
+    const { box } = await look(watched, 'map', { choices: { files: 'kind-worker:/opt/backup.db,/opt/restored' } });
+    expect(box('files')?.label).toBe('kind-worker: /opt/backup.db');
+  });
+
+  it('a pod says as which user it runs, and a call to its address is an arrow', async () => {
+    const watched = running([
+      'kubectl create deployment web --image=nginx:1.27',
+      'kubectl run client --image=busybox:1.36 -- sleep 3600',
+    ]);
+    const { text } = await look(watched, 'idea/pod/Deployment/default/web', { choices: { detail: 'user' } });
+    expect(text()).toContain('runs as root');
+    const key = watched.state.keysOfKind('Pod').find((one) => one.startsWith('Pod/default/web-'))!;
+    const to = `http://${watched.state.object<Pod>(key)?.status?.podIP}`;
+    watched.cluster.ask({ from: 'Pod/default/client', to, perSecond: 2 });
+    watched.cluster.advance(3000);
+    expect((await look(watched, 'map', { only: ['workers', 'calls'] })).box('call/Pod/default/client')).toBeDefined();
   });
 
   it('the scheduler’s verdict is left out for a pod that was placed before the stop began', async () => {

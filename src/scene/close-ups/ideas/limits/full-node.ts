@@ -13,7 +13,8 @@ import { addPod, fewOf } from '../../../kit/sheet/pods.ts';
 import { takesRoom } from '../../../kit/sheet/scheduling.ts';
 import { cross, part } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
-import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';
+import { BODY, captioned, TITLE, text } from '../../../kit/sheet/type.ts';
+import { secretsIn } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 const MOST_ROWS = 3;
@@ -102,9 +103,11 @@ function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect):
   addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});
   const qos = pod.status?.qosClass ? TEXT.qos(pod.status.qosClass) : '';
   const promise = reserved === 0 ? TEXT.reservesNothing : TEXT.reserves(amountText('memory', reserved));
+  const showsClass = qos !== '' && sheet.choice('classes') === 'shown' && !secretsIn(sheet.focus).answer;
+  const type = { width: sheet.by(240, 340), size: BODY, isBold: true, align: 'start' } as const;
   sheet.add(
     `promise/${key}`,
-    text(shifted(at, 50), promise, { width: sheet.by(240, 340), size: BODY, isBold: true, align: 'start' }),
+    showsClass ? captioned(shifted(at, 50), qos, promise, type) : text(shifted(at, 50), promise, type),
     { label: `${promise}, ${qos}`, tooltip: qos },
   );
   const lane = sheet.by(rect(area.x + 340, at.y - 26, area.width - 340, 52), rect(area.x, at.y + 48, area.width, 52));

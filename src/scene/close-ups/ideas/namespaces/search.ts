@@ -30,11 +30,11 @@ export function addSearch(sheet: Sheet, area: Rect, request: PastRequest, servic
       box(tries, { radius: 18, fill: TRAY }),
       heading(tries, tried > MOST_ROWS ? TEXT.searchSome(tried) : TEXT.search),
       shown.map((name, row) => {
-        const at = point(area.x + 50, yOf(row));
+        const at = point(area.x + sheet.by(50, 38), yOf(row));
         const place = names.indexOf(name);
         return [
-          place < tried && (place === found ? tick : cross)(shifted(at, -23), 13),
-          completed(at, host, name.slice(host.length), right(tries) - at.x - 8, place < tried),
+          place < tried && (place === found ? tick : cross)(shifted(at, sheet.by(-23, -19)), 13),
+          completed(at, host, name.slice(host.length), right(tries) - at.x - sheet.by(8, 0), place < tried),
         ];
       }),
     ],

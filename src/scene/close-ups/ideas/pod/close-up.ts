@@ -7,9 +7,9 @@ import { BAD_SURFACE, BRAND, INK, mix, ON_APP, SOFT, SURFACE } from '../../../ki
 import { inset, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { type CrateLook, crate } from '../../../kit/sheet/crate.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
-import { around, box, type Drawing, disc, line, ornament, shifted } from '../../../kit/sheet/marks.ts';
+import { around, box, type Drawing, disc, glyph, line, ornament, shifted } from '../../../kit/sheet/marks.ts';
 import { addNode, BAR_HEIGHT } from '../../../kit/sheet/nodes.ts';
-import { statusOf } from '../../../kit/sheet/opened-pod.ts';
+import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';
 import { podName, tileBody, tileOf } from '../../../kit/sheet/pods.ts';
 import { pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -45,11 +45,14 @@ export function addCloseUp(sheet: Sheet, pod: Pod, member: Member, hasCause: boo
   const { node, footer } = sheet.by(WIDE, NARROW);
   const hasCrashed =
     member.look === 'runs' && Boolean(statusOf(pod, member.container)?.lastState?.terminated?.exitCode);
-  const isLow = sheet.isNarrow && !hasCause && !hasCrashed && !sheet.canAct;
+  const isOfUser = sheet.choice('detail') === 'user' && member.doing === 'runs';
+  const container = containerName(pod, member.container);
+  const isLow = sheet.isNarrow && !hasCause && !hasCrashed && !isOfUser && !sheet.canAct;
   if (pod.spec.nodeName !== undefined)
     addNode(sheet, pod.spec.nodeName, isLow ? { ...node, height: footer.y + BAR_HEIGHT + 4 - node.y } : node);
   addShell(sheet, pod, member);
-  addContainer(sheet, member);
+  addContainer(sheet, member, (isOfUser ? sheet.ask('containerUser', container) : undefined) ?? undefined);
+  if (isOfUser && !hasCrashed) addWritten(sheet, sheet.ask('writtenFiles', container)?.own?.at(-1));
   if (hasCrashed) {
     const at = shifted(footer, sheet.by(66, 48), footer.height / 2);
     sheet.add('former', [
@@ -57,6 +60,14 @@ export function addCloseUp(sheet: Sheet, pod: Pod, member: Member, hasCause: boo
       text(shifted(at, sheet.by(66, 52)), TEXT.former, { width: 170, lines: 2, colour: SOFT, align: 'start' }),
     ]);
   }
+}
+
+function addWritten(sheet: Sheet, path: string | undefined): void {
+  if (path === undefined) return;
+  const footer = footerOf(sheet);
+  const at = shifted(footer, 26, footer.height / 2);
+  const style = { width: footer.width - 60, size: BODY, align: 'start', isMono: true, isName: true } as const;
+  sheet.add('written', [glyph(at, GLYPHS.fileText, 40, INK), text(shifted(at, 30), path, style)], { label: path });
 }
 
 /** From a thing to the words that name it. */
@@ -95,7 +106,7 @@ function addShell(sheet: Sheet, pod: Pod, { look }: Member): void {
   );
 }
 
-function addContainer(sheet: Sheet, member: Member): void {
+function addContainer(sheet: Sheet, member: Member, uid: number | undefined): void {
   const { node, at, size, left, rows, status } = sheet.by(WIDE, NARROW);
   const { container, doing, look } = member;
   const { name, image = '' } = container;
@@ -103,7 +114,7 @@ function addContainer(sheet: Sheet, member: Member): void {
   const waiting = doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass;
   const sign = { runs: glyphFor(name, image), done: GLYPHS.check, fails: GLYPHS.x, waits: waiting }[look];
   const style = { width: right(node) - left - 6, align: 'start', isName: true } as const;
-  const words = wordsFor(member);
+  const words = uid === undefined ? wordsFor(member) : TEXT.runsAs(String(uid));
   const puff = (i: number): Drawing =>
     disc(shifted(at, -size * (0.1 + 0.055 * i), -size * (0.19 + 0.05 * i)), size * (0.03 + 0.014 * i), {
       fill: mix(SOFT, 70 - 16 * i),
@@ -120,7 +131,7 @@ function addContainer(sheet: Sheet, member: Member): void {
         width: 452,
         align: 'start',
         size: sheet.by(23, BODY),
-        tone: look === 'fails' ? 'bad' : doing === 'runs' ? 'good' : 'plain',
+        tone: look === 'fails' ? 'bad' : uid === 0 ? 'warn' : doing === 'runs' ? 'good' : 'plain',
       }),
     ],
     { label: `${name}, ${TEXT.roles.app}: ${words}`, tooltip: image },

@@ -245,16 +245,17 @@ function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, a
   const { width } = inset(area, 12);
   const lines = cause.length < 22 && exitCode === undefined ? 1 : area.height > 100 ? 3 : 2;
   const style = { width, colour: BAD, isName: true };
+  const written = (words: string) => text(point(x, y + 12), words, { ...style, lines, colour: INK });
+  const isLogged = cause !== '' && exitCode !== undefined;
+  const said = isLogged ? translatedOutput(cause) : cause;
+  const introduced = written(isLogged ? TEXT.lastLine(said) : said);
   sheet.add(
     'failure/cause',
     [
       box(area, { fill: BAD_SURFACE, stroke: BAD }),
       text(point(x, cause ? y - 3 - 11 * lines : y), heading, { ...style, size: BODY, isBold: true }),
-      text(point(x, y + 12), cause && exitCode !== undefined ? TEXT.lastLine(translatedOutput(cause)) : cause, {
-        ...style,
-        lines,
-        colour: INK,
-      }),
+      // The introduction gives way before the line is cut.
+      introduced.some(({ wholeName }) => wholeName !== undefined) ? written(said) : introduced,
     ],
     { label: `${reason}: ${message}`, tooltip: message },
   );

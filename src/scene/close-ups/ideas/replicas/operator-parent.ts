@@ -3,8 +3,8 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { BRAND, mix, SURFACE, WARN } from '../../../kit/colours.ts';
 import { shorten, textWidth } from '../../../kit/drawing/measure.ts';
-import { clamp, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
-import { box, type Drawing, shifted } from '../../../kit/sheet/marks.ts';
+import { bottom, clamp, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
+import { boundsOf, box, type Drawing, shifted } from '../../../kit/sheet/marks.ts';
 import { pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { named, SMALL, text } from '../../../kit/sheet/type.ts';
@@ -105,16 +105,27 @@ export function addParent(sheet: Sheet, object: KubernetesObject): void {
   const isEnding = metadata.deletionTimestamp !== undefined;
   const colour = isEnding ? WARN : BRAND;
   const reported = fieldsOf(status);
+  const finalizers = isEnding ? [] : (metadata.finalizers ?? []);
+  const fields = sheet.by(stacked, sideBySide)(
+    fieldsOf(spec),
+    isEnding ? undefined : reported.length > 0 ? reported : ['–'],
+  );
+  const foot = sheet.by(point(156, 270), point(240, 144));
+  const width = sheet.by(276, 450);
+  const hasRoom = bottom(boundsOf(fields)) < foot.y - sheet.by(34, 18);
   sheet.add(
     key,
     [
       box(area, { radius: 24, fill: mix(colour, 6, SURFACE), stroke: colour }),
       parentName(area, object),
-      sheet.by(stacked, sideBySide)(fieldsOf(spec), isEnding ? undefined : reported.length > 0 ? reported : ['–']),
+      fields,
+      hasRoom &&
+        finalizers.length > 0 &&
+        pill(foot, `finalizers: ${finalizers.join(', ')}`, { width, lines: sheet.by(2, 1), isName: true }),
       isEnding &&
-        pill(sheet.by(point(156, 270), point(240, 144)), TEXT.held, {
+        pill(foot, TEXT.held, {
           tone: 'warn',
-          width: sheet.by(276, 450),
+          width,
           lines: sheet.by(3, 1),
         }),
     ],

@@ -11,6 +11,7 @@ import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../../../kit/sheet/subjects.ts';
+import { secretsIn } from '../../../kit/staging.ts';
 import { TEXT } from './text.ts';
 
 export interface Directory {
@@ -88,9 +89,11 @@ export function placesOf(sheet: Sheet): Places | undefined {
   const app = sheet.apps.ofPod(pod);
   const lives = app === undefined ? [] : livesOf(sheet, app);
   const born = lives.find(({ uid }) => uid === pod.metadata.uid)?.createdAt;
+  // A lesson can leave out the pods that were replaced before its stop began.
+  const notBefore = sheet.choice('pods') === 'own' ? (secretsIn(sheet.focus).before ?? 0) : -Infinity;
   const former = lives.findLast(
-    ({ uid, deletedAt }) =>
-      uid !== pod.metadata.uid && deletedAt !== undefined && born !== undefined && deletedAt <= born,
+    ({ uid, deletedAt = Infinity }) =>
+      uid !== pod.metadata.uid && born !== undefined && deletedAt <= born && deletedAt >= notBefore,
   );
   const isNewPod = former !== undefined;
   const mounts = sheet.choice('volumes') === 'hidden' ? [] : mountsOf(container);
