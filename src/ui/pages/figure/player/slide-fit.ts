@@ -5,6 +5,8 @@ import type { FigureView } from '../view.ts';
 
 /** The figure is enlarged as if the slide had this size, which makes a caption 31 px high on a screen of 1280 × 720. */
 const NOMINAL = { width: 700, height: 440 };
+/** The architecture has much small print, so its caption and buttons are smaller and leave it more room. */
+const ARCHITECTURE_ZOOM = 0.75;
 /** Of the slide's height. A crowded slide overflows rather than making its figure any smaller. */
 const LEAST_SHARE = 0.4;
 /** Before enlarging: the column of a caption beside the picture, a letter of a caption, and a row of controls. */
@@ -22,7 +24,8 @@ export function fitToSlide({ host, element, still }: FigureView): void {
   room.style.height = `${whole}px`;
   const free = Math.max(LEAST_SHARE * whole, 2 * whole - heightOfContent(slide, host));
   room.style.height = `${free}px`;
-  const zoom = Math.min(whole / NOMINAL.height, slide.offsetWidth / NOMINAL.width);
+  const usual = Math.min(whole / NOMINAL.height, slide.offsetWidth / NOMINAL.width);
+  const zoom = still?.controls.parts ? ARCHITECTURE_ZOOM * usual : usual;
   const width = room.offsetWidth / zoom;
   const height = free / zoom;
   Object.assign(element.style, { width: `${width}px`, height: `${height}px`, transform: `scale(${zoom})` });
