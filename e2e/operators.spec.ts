@@ -12,8 +12,7 @@ import { advance } from './time.ts';
 import { like, say } from './words.ts';
 
 const OPERATOR = readFileSync('src/model/operator.yaml', 'utf8');
-const WEBSITE_FILE = 'examples/operator-object.yaml';
-const WEBSITE = readFileSync(`src/${WEBSITE_FILE}`, 'utf8');
+const WEBSITE = readFileSync('src/examples/operator-object.yaml', 'utf8');
 const BOTH_READY = say('ideas/replicas-operator.ready', { ready: 2, wanted: 2 });
 const SLOW = { timeout: 60_000 };
 
@@ -128,7 +127,7 @@ test('an operator runs in a figure, which loads the interpreter beside its engin
   baseURL,
 }) => {
   test.slow();
-  const figure = `manifest: ./model/operator.yaml\nview: idea/replicas\nrun: kubectl apply -f ./${WEBSITE_FILE}\n`;
+  const figure = `manifest: ./model/operator.yaml\nview: idea/replicas\nrun: kubectl apply -f ./examples/operator-object.yaml\n`;
   const pages = {
     '/page.html': `<!doctype html><title>Docs</title><script src="${baseURL}kube-orrery.js"></script><kube-orrery>\n${figure}</kube-orrery>`,
   };
