@@ -129,13 +129,15 @@ it.each(['Without the controller manager', 'Without the scheduler'])(
   120_000,
 );
 
-it('a command that only reads leaves the answer standing, while the kubelet tries again', async () => {
+it('a command that only reads leaves the answer standing, while the kubelet tries again', {
+  tags: 'long',
+}, async () => {
   await leave(SHOP, 'Shop');
   await type('kubectl set image deploy/shop *=orrery/shop:9.9');
   expect((await headlines(90, true)).slice(-2)).toEqual(['rollout-stuck', 'answer']);
   await type('kubectl get pods');
   expect(await headlines(15)).toEqual(['answer']);
-}, 120_000);
+});
 
 it('a harmless change ends on its answer, which stays beyond the time that it has looked at', async () => {
   await leave(LECTURE, 'A chain of controllers', 'reached');

@@ -124,12 +124,16 @@ const STOP_DB = 'kubectl scale deployment db --replicas=0';
 it.each([
   [undefined, 100],
   [true, 0],
-])('a lesson whose cluster has followsCalls: %s serves %i % without its database', async (followsCalls, percent) => {
-  await openShop({ ...LESSON.cluster, followsCalls }, [STOP_DB, 'sleep 20']);
-  expect(session.mirror.users[0]?.served?.percent).toBe(percent);
-  await openMoment(session, JSON.stringify(await takeMoment(session)));
-  expect(session.mirror.users[0]?.served?.percent).toBe(percent);
-});
+])(
+  'a lesson whose cluster has followsCalls: %s serves %i % without its database',
+  { tags: 'long' },
+  async (followsCalls, percent) => {
+    await openShop({ ...LESSON.cluster, followsCalls }, [STOP_DB, 'sleep 20']);
+    expect(session.mirror.users[0]?.served?.percent).toBe(percent);
+    await openMoment(session, JSON.stringify(await takeMoment(session)));
+    expect(session.mirror.users[0]?.served?.percent).toBe(percent);
+  },
+);
 
 it('the users of any lesson follow the calls in free play after it', async () => {
   await openShop(LESSON.cluster, [STOP_DB, 'sleep 20']);

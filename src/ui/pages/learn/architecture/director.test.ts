@@ -98,7 +98,7 @@ test('without a majority of etcd, a change is refused', async () => {
   expect(pods()).toBe(2);
 });
 
-test('the reader’s own action plays through as a burst, and can then be stepped', async () => {
+test('the reader’s own action plays through as a burst, and can then be stepped', { tags: 'long' }, async () => {
   await director.show('rest');
   await act(SCALE);
   const told = () => session.story.getState().told;
