@@ -71,14 +71,6 @@ test('Tab still comes to the diagram when the part that it came to is gone', { t
   await expect(apiServer(page)).toHaveAttribute('tabindex', '0');
 });
 
-test('a node whose power is cut looks dead at once, whatever the API still says', { tag: '@long' }, async ({
-  page,
-}) => {
-  await cutPower(page, 'kind-worker2');
-  const state = `${say('scene.node.noPower')}, ${say('scene.node.apiSays', { status: 'Ready' })}`;
-  await expect(node(page, 'kind-worker2', state)).toBeVisible();
-});
-
 test('a control plane of three goes on without one of its machines', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1&profile=ha&paused');
   const server = say('scene.apiServer.title');

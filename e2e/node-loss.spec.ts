@@ -26,7 +26,8 @@ test('an app is deployed and loses a node: its endpoint and its rule go, a new p
   const before = await targetsInRules(page);
 
   await plug(page, 'kind-worker2').click();
-  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
+  const state = `${say('scene.node.noPower')}, ${say('scene.node.apiSays', { status: 'Ready' })}`;
+  await expect(node(page, 'kind-worker2', state)).toBeVisible();
   // The control plane has not noticed yet, so the dead pod still gets its share.
   await advance(page, 20);
   await expect(service(page, 'web', 3)).toBeVisible();

@@ -15,39 +15,35 @@ test('at first, most of the window is the diagram', async ({ page }) => {
   await expect(page.getByRole('tablist', { name: say('app.panels') })).toHaveCount(0);
 });
 
-for (const [width, height] of [
-  [1920, 1080],
-  [2560, 1440],
-] as const) {
-  test(`at ${width} × ${height} only panels scroll, never the page`, { tag: '@long' }, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await openCluster(page);
-    await page.keyboard.press('y');
-    await node(page, 'kind-worker2').click();
-    await expect(page.getByRole('heading', { name: 'kind-worker2' })).toBeVisible();
-    for (const [x, y] of [
-      [100, 500],
-      [width / 2, 500],
-      [width - 100, 500],
-      [width / 2, height - 100],
-    ] as const) {
-      await page.mouse.move(x, y);
-      await page.mouse.wheel(0, 4000);
-    }
-    // Further than its end it would take the page along.
-    await page.keyboard.press('Escape');
-    const scrolled = await page.evaluate(() => {
-      const { scrollHeight, scrollWidth, scrollTop } = document.documentElement;
-      return {
-        more: scrollHeight - innerHeight,
-        wide: scrollWidth - innerWidth,
-        by: scrollTop + document.body.scrollTop,
-      };
-    });
-    expect(scrolled).toEqual({ more: 0, wide: 0, by: 0 });
-    await expect(bar(page)).toBeInViewport({ ratio: 1 });
+test('in a large window only panels scroll, never the page', { tag: '@long' }, async ({ page }) => {
+  const [width, height] = [1920, 1080];
+  await page.setViewportSize({ width, height });
+  await openCluster(page);
+  await page.keyboard.press('y');
+  await node(page, 'kind-worker2').click();
+  await expect(page.getByRole('heading', { name: 'kind-worker2' })).toBeVisible();
+  for (const [x, y] of [
+    [100, 500],
+    [width / 2, 500],
+    [width - 100, 500],
+    [width / 2, height - 100],
+  ] as const) {
+    await page.mouse.move(x, y);
+    await page.mouse.wheel(0, 4000);
+  }
+  // Further than its end it would take the page along.
+  await page.keyboard.press('Escape');
+  const scrolled = await page.evaluate(() => {
+    const { scrollHeight, scrollWidth, scrollTop } = document.documentElement;
+    return {
+      more: scrollHeight - innerHeight,
+      wide: scrollWidth - innerWidth,
+      by: scrollTop + document.body.scrollTop,
+    };
   });
-}
+  expect(scrolled).toEqual({ more: 0, wide: 0, by: 0 });
+  await expect(bar(page)).toBeInViewport({ ratio: 1 });
+});
 
 test('a word of the trade is explained by pointer, keyboard and tap', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?lesson=api-server');

@@ -9,7 +9,6 @@ import { isPartNamed } from '../../model/shown-parts.ts';
 import '../../words/index.ts';
 import { falseClaims } from '../../testing/map/claims.ts';
 import { hasRing } from '../../testing/map/waits.ts';
-import { wordCount } from '../../testing/pictures/flaws.ts';
 import { callingApps, objectsAlone } from '../../testing/scenes/calling-apps.ts';
 import { manifestsOf, type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
@@ -126,17 +125,6 @@ describe('traffic', () => {
     watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
     watched.cluster.advance(3_000);
     expect(isPale()).toBe(false);
-  });
-
-  it('three tiers with a dead node have at most 160 words', () => {
-    const watched = running(THREE_TIERS);
-    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
-    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
-    for (const ms of [20_000, 35_000, 305_000]) {
-      watched.cluster.advance(ms);
-      const scene = answered(mapAt('machines'), watched, { hasControls: true }, { width: 1440, height: 750 });
-      expect(wordCount(scene), textOf(scene.boxes)).toBeLessThanOrEqual(160);
-    }
   });
 
   it('rows, columns, pods and users stay where they are while the users’ node dies and is noticed', () => {

@@ -352,14 +352,18 @@ it('on a phone, an agent that acts has its name, and the row stays a row', () =>
   }
 });
 
-it('three tiers with a dead node have at most 160 words', { tags: 'long' }, () => {
-  const watched = running(THREE_TIERS);
-  watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+it('three tiers with a dead node have at most 160 words, in free play and on the map of the machines', () => {
+  const inFreePlay = running(THREE_TIERS);
+  const plain = watch(createCluster({ seed: 1 }));
+  plain.cluster.apply(appManifest(THREE_TIERS));
+  plain.cluster.advance(40_000);
+  plain.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
+  const clusters = [inFreePlay.cluster, plain.cluster];
+  for (const cluster of clusters) cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
   for (const ms of [20_000, 35_000, 305_000]) {
-    watched.cluster.advance(ms);
-    for (const stage of STAGES) {
-      const scene = look(watched, stage);
+    for (const cluster of clusters) cluster.advance(ms);
+    const machines = answered(mapAt('machines'), plain, { hasControls: true }, { width: 1440, height: 750 });
+    for (const scene of [machines, ...STAGES.map((stage) => look(inFreePlay, stage))])
       expect(wordCount(scene), textOf(scene.boxes)).toBeLessThanOrEqual(160);
-    }
   }
 });
