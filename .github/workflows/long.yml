@@ -17,7 +17,7 @@ jobs:
   long:
     name: long tests with seed ${{ inputs.seed || github.run_number }}
     runs-on: ubuntu-latest
-    timeout-minutes: 100
+    timeout-minutes: 80
     # ci.yml says why this needs a container.
     container:
       image: node:22-bookworm
