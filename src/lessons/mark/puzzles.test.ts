@@ -34,7 +34,7 @@ type Attempt = readonly [feedback: string, ...commands: string[]];
 const admitting = (podSelector: object): string =>
   `kubectl patch networkpolicy protect-stock -p '${JSON.stringify({ spec: { ingress: [{ from: [{ podSelector }] }] } })}'`;
 
-const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: readonly Attempt[]])[] = [
+const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: readonly Attempt[], stop?: string])[] = [
   [
     'basics/first-pod',
     5,
@@ -101,6 +101,15 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
     ],
   ],
   [
+    'basics/rolling-updates',
+    60,
+    [
+      ['only swaps them', RESTART, UNDO],
+      [SOLVED, RESTART, UNDO, 'kubectl set image deployment/shop shop=orrery/shop:1.1'],
+    ],
+    'Go back',
+  ],
+  [
     'basics/autoscaling',
     150,
     [
@@ -123,7 +132,7 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
   ],
 ];
 
-describe.each(sampleInCi(PUZZLES, 1))('the puzzle of %s', (name, seconds, attempts) => {
+describe.each(sampleInCi(PUZZLES, 1))('the puzzle of %s', (name, seconds, attempts, stopName) => {
   let start: SimulatedCluster;
   let tasks: readonly Task[] = [];
 
@@ -136,7 +145,7 @@ describe.each(sampleInCi(PUZZLES, 1))('the puzzle of %s', (name, seconds, attemp
       solveTasks(host, new Watch(host.cluster), tasks);
       names = enter(host, { stop, files: filesAt(lesson, i), names }).names;
       tasks = filled(stop.tasks ?? [], names);
-      if (stop.cook?.defeat) break;
+      if (stop.cook?.defeat || stop.name === stopName) break;
     }
     start = host.cluster;
   }, 120_000);

@@ -227,6 +227,8 @@ stops:
           - { pods: app=shop, are: ready, count: 4 }
           - { objects: Deployment/shop, where: { status.updatedReplicas: 4, status.readyReplicas: 4 } }
         hints:
+          - when: [{ objects: ReplicaSet, where: { spec.template.spec.containers.0.image: 'orrery/shop:3.0' }, count: 2.. }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:3.0' } }]
+            text: Several revisions now have 3.0, so a plain undo only swaps them. Set the image to `orrery/shop:1.1` instead.
           - when: [{ ran: kubectl delete, strict: true, latest: true }, { pods: app=shop, are: new }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:3.0' } }]
             text: The new pods crash too, because the template still asks for 3.0.
         solution: [kubectl rollout undo deployment shop]

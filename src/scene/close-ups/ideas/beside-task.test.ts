@@ -32,7 +32,7 @@ it('shows customers who get the wrong page as unhappy', async () => {
     expect(pictureFlaws(scene)).toEqual([]);
     return scene.boxes.find(({ id }) => id === 'users')?.label;
   };
-  expect(verdictOn('version 1.0')).toBe('All customers get the wrong page');
+  expect(verdictOn('version 1.0')).toBe('All customers get wrong pages');
   expect(verdictOn('Soup')).toBe('All customers are served');
 });
 
