@@ -26,7 +26,7 @@ test('the page names a cause two calls away, says that it stays, and repairs it'
   page,
 }) => {
   await openBrokenShop(page);
-  const cause = like('cluster/causes.selector-matches-none', { service: 'db', selector: 'app=bd' });
+  const cause = like('cluster/causes.change-of-field', { field: 'spec.selector.app', from: 'db', to: 'bd' });
   const health = button(upperBar(page), say('health.requestsFail', { app: 'web' }));
   await expect(health).toBeVisible();
   await play(page);

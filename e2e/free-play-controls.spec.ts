@@ -39,7 +39,7 @@ test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }
 });
 
 test("search finds a lesson by its title in the page's language", { tag: '@long' }, async ({ page }) => {
-  const title = translated('node-dies', builtIn('node-dies').title, 'de');
+  const title = translated(builtIn('node-dies').title, 'de');
   await page.goto('index.html?seed=1&lang=de');
   await expect(button(page, say('free-play.deploy', {}, 'de'))).toBeEnabled();
   await page.keyboard.press('Control+k');

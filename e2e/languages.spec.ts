@@ -7,7 +7,7 @@ import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
 import { cutText, overlappingText } from './text-size.ts';
 import { pattern, say } from './words.ts';
 
-const FIRST_STOP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de');
+const FIRST_STOP = translated(stopAt(builtIn('kubectl'), 1).name, 'de');
 
 const applying = (language: string): string =>
   firstSentence(say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 }, language));
@@ -71,9 +71,7 @@ test.describe('a browser that prefers Chinese', () => {
 
 test("a lesson's Chinese page leads into the lesson, where the switch keeps the stop", async ({ page }) => {
   await page.goto('learn/zh/first-pod.html');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(
-    translated('first-pod', builtIn('first-pod').title, 'zh'),
-  );
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(translated(builtIn('first-pod').title, 'zh'));
   await page.getByRole('link', { name: say('learn.start', {}, 'zh'), exact: true }).click();
   await expect(page).toHaveURL(/learn\/first-pod\.html\?lang=zh#1$/);
   await page.goto('learn/first-pod.html?lang=zh#2');

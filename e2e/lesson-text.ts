@@ -1,5 +1,5 @@
 /** The texts of the built-in lessons as the page shows them, so that rewording a lesson breaks no browser test. */
-import { readFileSync } from 'node:fs';
+import { translationOf } from '../scripts/texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import type { Lesson, Stop } from '../src/lessons/format/lesson.ts';
 import { variablesOf } from '../src/lessons/format/variation.ts';
@@ -38,8 +38,5 @@ export const hintText = (stop: Stop, task: number, hint: number): string =>
 export const answerText = (stop: Stop, answer: number): string => shown(stop.question?.answers[answer - 1]?.text);
 export const rightAnswer = (stop: Stop): string => shown(stop.question?.answers.find(({ right }) => right)?.text);
 
-/** The translation of one of a lesson's texts. */
-export function translated(lesson: string, text: string, language: string): string {
-  const phrases = JSON.parse(readFileSync(`src/languages/${language}/phrases/${lesson}.json`, 'utf8'));
-  return shown(phrases[text]);
-}
+/** The translation of one of a lesson's texts, which may stand in the file of another lesson that has it too. */
+export const translated = (text: string, language: string): string => shown(translationOf(language).phrases[text]);
