@@ -44,6 +44,14 @@ export const STATES: States = {
     quiet(reader)
       .act(remove('Deployment/default/shop'))
       .until(/Earlier: 200 OK.*matches no pod/),
+  'a pod is ready since the last refusal': (reader) =>
+    quiet(reader)
+      .act(typed('kubectl scale deployment shop --replicas=0'))
+      .wait(40_000)
+      .act(typed('kubectl exec client -- curl -sS -m 3 shop'))
+      .until(/refused/)
+      .act(typed('kubectl scale deployment shop --replicas=1'))
+      .until(/^(?!.*no ready pod).*Earlier: .*refused.*has a ready pod now/),
   'a name that DNS does not know': (reader) => reader.example('name').until(/shoq → \?/),
   'an app that has no Service yet': (reader) =>
     reader

@@ -74,9 +74,9 @@ function draw(sheet: Sheet): void {
       text(point(450, 111), service.spec.clusterIP, { width: 320, size: BODY, isMono: true, isName: true }),
     );
   const doors = addPods(sheet, trip);
-  if (isTurnedAway || stage === 'pods')
-    sheet.add('cross', cross(stage === 'pods' ? shifted(places.fork, 2) : deadEnd(sheet, trip)));
-  if (last !== undefined && (isTurnedAway || stage === 'pods' || stage === 'way')) addCause(sheet, trip, last);
+  const isRefused = isTurnedAway || (stage === 'pods' && !trip.isOutdated);
+  if (isRefused) sheet.add('cross', cross(stage === 'pods' ? shifted(places.fork, 2) : deadEnd(sheet, trip)));
+  if (last !== undefined && (isRefused || stage === 'way')) addCause(sheet, trip, last);
   for (const request of trip.requests)
     if (request.sender === sender) sheet.bead(request, beadWay(sheet, trip, request, doors), REQUEST);
   addNote(sheet, trip, doors);
@@ -230,6 +230,7 @@ function say(sheet: Sheet, trip: Trip): void {
   const { last, stage } = trip;
   if (last === undefined) sheet.say(TEXT.idle, TEXT.idleRest);
   else if (trip.isOutdated && trip.service === undefined) sheet.say(TEXT.leadGone, TEXT.restOutdated);
+  else if (trip.isOutdated && stage === 'pods') sheet.say(TEXT.leadReady, TEXT.restOutdated);
   else if (trip.isOutdated) sheet.say(trip.isRedirected ? TEXT.leadRedirected : TEXT.leadOutdated, TEXT.restOutdated);
   else if (stage === 'app' && podOf(last) !== undefined)
     sheet.say(

@@ -26,7 +26,7 @@ export interface Trip extends Traffic {
   readonly app?: App;
   readonly pods: readonly Pod[];
   readonly more: number;
-  /** The last request has reached a pod, but a new one would fare differently: that pod is gone, or the Service has changed. */
+  /** A new request would fare differently: the last one's pod is gone, or its Service or the endpoints have changed. */
   readonly isOutdated: boolean;
   /** The Service's `targetPort` has changed since the last request. */
   readonly isRedirected: boolean;
@@ -84,9 +84,15 @@ export function tripOf(sheet: Sheet): Trip | undefined {
   const isRedirected =
     typeof port?.targetPort === 'number' && last?.endpoint?.endsWith(`:${port.targetPort}`) === false;
   const isGone = meant === undefined && reached !== undefined && sheet.state.object(reached) === undefined;
-  const hasChanged =
-    service?.spec?.selector !== undefined &&
-    (isRedirected || !endpointsOf(sheet.state, keyIn(service)).some(({ isReady }) => isReady));
+  const hasReady = service !== undefined && endpointsOf(sheet.state, keyIn(service)).some(({ isReady }) => isReady);
+  const hasChanged = service?.spec?.selector !== undefined && (isRedirected || !hasReady);
+  // During a fault, the rules that have refused a request may not follow the endpoints.
+  const isOpenNow = hasReady && sheet.state.faults.length === 0;
+  const outdatedAt: Partial<Record<Stage, boolean>> = {
+    app: isGone || hasChanged,
+    door: isRedirected,
+    pods: isOpenNow,
+  };
   return {
     ...traffic,
     last,
@@ -96,7 +102,7 @@ export function tripOf(sheet: Sheet): Trip | undefined {
     isRedirected,
     app,
     sender: last?.sender ?? callerFor(sheet, key ?? app?.key ?? '') ?? 'outside',
-    isOutdated: stage === 'app' ? isGone || hasChanged : stage === 'door' && isRedirected,
+    isOutdated: stage !== undefined && outdatedAt[stage] === true,
     ...(key === undefined ? podsOf(app, reached) : podsBehind(sheet, key, MOST_PODS, reached)),
   };
 }
