@@ -132,7 +132,7 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
   ],
 ];
 
-describe.each(sampleInCi(PUZZLES, 1))('the puzzle of %s', (name, seconds, attempts, stopName) => {
+describe.for(sampleInCi(PUZZLES, 1))('the puzzle of %s', ([name, seconds, attempts, stopName]) => {
   let start: SimulatedCluster;
   let tasks: readonly Task[] = [];
 
