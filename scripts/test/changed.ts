@@ -58,7 +58,8 @@ function runOn(script: string, files: readonly string[]): boolean {
 function run(script: string, args: readonly string[], suite = 'changed'): boolean {
   const { status } = spawnSync('npm', ['run', '--silent', script, '--', ...args], {
     stdio: 'inherit',
-    env: { ...process.env, SUITE: suite },
+    // Bundling this script has set NODE_ENV, and libraries skip their checks in production.
+    env: { ...process.env, NODE_ENV: undefined, SUITE: suite },
     shell: process.platform === 'win32',
   });
   return status === 0;
