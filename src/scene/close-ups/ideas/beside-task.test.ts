@@ -6,7 +6,7 @@ import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, Reader } from '../../../testing/pictures/reader.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Size } from '../../kit/geometry.ts';
-import { scale } from '../../kit/sheet/acts.ts';
+import { patch, scale } from '../../kit/sheet/acts.ts';
 import { SLOW_MS } from '../../kit/sheet/load-chart.ts';
 
 const staging = besideTask();
@@ -104,6 +104,26 @@ it('keeps the old pods in their row while Recreate stops them', async () => {
     reader.wait(ms);
     expect(isOldAbove()).toBe(before);
   }
+});
+
+it.each([
+  ['no room', { containers: [{ name: 'shop', resources: { requests: { cpu: '999' } } }] }],
+  ['no node', { nodeSelector: { disk: 'none' } }],
+])('says that a new pod has %s, on a phone too', async (words, spec) => {
+  const reader = (await Reader.of('rollout')).example('careful');
+  reader.act(patch('Deployment/default/shop', { spec: { template: { spec } } }, 'strategic')).wait(3_000);
+  for (const size of [DESK, HALF_A_PHONE]) expect(wordsOf(reader, size)).toContain(words);
+});
+
+it('does not praise a rollout whose customers get the wrong page', async () => {
+  const reader = (await Reader.of('rollout'))
+    .example('careful')
+    .press('version/1.1')
+    .until(/All pods run/);
+  const praiseAt = (wrongPage: string) =>
+    reader.scene(DESK, { staging: { ...staging, wrongPage } }).boxes.filter(({ id }) => id === 'requests');
+  expect(praiseAt('Soup')).toHaveLength(1);
+  expect(praiseAt('version 1.1')).toEqual([]);
 });
 
 it('fits one container into half a phone, and blames a changed image that does not exist', async () => {

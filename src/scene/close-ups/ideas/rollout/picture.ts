@@ -23,6 +23,7 @@ export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 
 const OTHER_KINDS = ['StatefulSet', 'DaemonSet'];
 const BROKEN = '3.0';
+const TAGS = ['1.0', '1.1', BROKEN];
 
 function draw(sheet: Sheet): void {
   const app = appSubject(sheet, TEXT.lack, ({ object: { kind }, revisions }) =>
@@ -74,19 +75,19 @@ function addControls(sheet: Sheet, app: App, phase: Phase, { versions }: Rollout
   const own = shopTag(app);
   const y = 78;
   const isStuck = phase === 'stuck' || phase === 'overdue';
-  let end: number;
+  let end = 0;
   if (own === undefined) {
     const options = { align: 'start', isPrimary: phase === 'idle' } as const;
     end = right(button(sheet, 'update', point(8, y), TEXT.update, doing(updateOf(app), 'update'), options));
-  } else {
+  } else if (TAGS.some((tag) => sheet.offers(`version/${tag}`))) {
     const area = rect(sheet.by(120, 6), y - 25, sheet.by(400, 320), 50);
     end = right(area);
-    if (!sheet.isNarrow && ['1.0', '1.1', BROKEN].some((tag) => tag === own || sheet.offers(`version/${tag}`)))
+    if (!sheet.isNarrow)
       sheet.add(
         'version-name',
         text(point(8, y), TEXT.version, { width: 106, size: BODY, isBold: true, align: 'start' }),
       );
-    const all = ['1.0', '1.1', BROKEN].map((tag) => ({
+    const all = TAGS.map((tag) => ({
       id: tag,
       caption: tag === BROKEN ? TEXT.broken(tag) : ` ${tag} `,
       isChosen: tag === own,

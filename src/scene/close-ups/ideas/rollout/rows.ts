@@ -1,9 +1,11 @@
 import type { Deployment, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../../model/api/object.ts';
+import { isForLackOfRoom } from '../../../../model/machines/node-refusals.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { selectsLabels } from '../../../../model/objects/relations.ts';
 import type { Rollout, RolloutStep } from '../../../../model/pictures/workloads.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
+import { podSurroundingsIn, whyPodWaits } from '../../../../model/pods/why-pod-waits.ts';
 import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { isGood } from '../../../../model/traffic/served.ts';
 import type { App } from '../../../kit/apps.ts';
@@ -42,6 +44,13 @@ function hasService({ state }: Sheet, { object }: App): boolean {
   return objectsOf<Service>(state, state.keysOfKind('Service')).some(
     (one) => one.metadata.namespace === metadata.namespace && selectsLabels(one, spec.template.metadata?.labels),
   );
+}
+
+/** A pod that fits on no node is not just slow to start. */
+function wordFor({ state }: Sheet, entry: Entry): keyof typeof TEXT.states {
+  const wait = entry.pod && !entry.pod.spec.nodeName ? whyPodWaits(entry.pod, podSurroundingsIn(state)) : undefined;
+  if (wait?.because === 'unschedulable') return wait.refusals.some(isForLackOfRoom) ? 'noRoom' : 'noNode';
+  return entry.state === 'ready' ? 'starting' : entry.state;
 }
 
 function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[] {
@@ -97,7 +106,8 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
     const placeAt = (i: number): Point => point(left + (i + 0.5) * pitch, y + side * sheet.by(64, 56));
     const kept = all.length > most ? all.filter(({ pod }) => pod) : all;
     const shown = fewOf(kept, kept.length > most ? most - 1 : most, ({ state }) => state !== 'ready');
-    for (const [i, { key, pod, state, version }] of shown.entries()) {
+    for (const [i, entry] of shown.entries()) {
+      const { key, pod, state, version } = entry;
       // A deleted pod goes on answering until its program has ended.
       const isStopping = state === 'gone' && isStillRunning(sheet, key);
       const at = placeAt(i);
@@ -118,7 +128,7 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
         continue;
       const words = text(
         shifted(at, 0, side * (size / 2 + (side < 0 && look.state !== 'gone' ? 22 : 16))),
-        isStopping ? TEXT.stopping : TEXT.states[state],
+        isStopping ? TEXT.stopping : TEXT.states[wordFor(sheet, entry)],
         style,
       );
       if (words.every(({ whole }) => whole === undefined)) sheet.add(`state/${key}`, words);
@@ -190,6 +200,8 @@ function addTraffic(
   const { pods, replicas } = steps.at(-1) as RolloutStep;
   const ready = pods.reduce((sum, one) => sum + one.ready, 0);
   const isShort = failed === 0 && ready > 0 && ready < replicas;
+  // The customers are unhappy with the page that they get, which is no success to report.
+  if (isFailing && failed === 0 && !isShort) return;
   const words = isShort ? TEXT.short(ready, replicas) : TEXT.failed(failed);
   sheet.add('requests', text(at, words, { ...style, colour: failed > 0 ? BAD : isShort ? WARN : GOOD }));
 }
