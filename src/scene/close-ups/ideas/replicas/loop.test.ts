@@ -11,3 +11,11 @@ it('tells nothing of what the controller did before a lesson’s stop began', ()
   reader.focus = { ...reader.focus, staging: { secrets: { before: reader.cluster.now } } };
   expect(reader.words).not.toContain('deleted');
 });
+
+it('counts the replacements of pods that were deleted one after the other', () => {
+  const reader = new Reader(picture).example().wait(30_000);
+  const pods = reader.watched.state.keysOfKind('Pod').filter((one) => one.includes('/default/'));
+  for (const key of pods.slice(0, 2))
+    reader.act({ act: 'type', terminal: key, text: `kubectl delete pod ${key.split('/').at(-1)}\n` }).wait(800);
+  expect(reader.wait(1_000).words.replaceAll('\u00a0', ' ')).toContain('created 2');
+});

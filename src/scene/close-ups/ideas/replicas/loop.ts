@@ -155,12 +155,14 @@ function lastCorrection(lives: readonly PodLife[], desired: number, actual: numb
   const latest = (field: 'createdAt' | 'deletedAt'): number => Math.max(-1, ...lives.map((one) => one[field] ?? -1));
   const field = latest('createdAt') >= latest('deletedAt') ? 'createdAt' : 'deletedAt';
   const at = latest(field);
-  const turnedAt = latest(field === 'createdAt' ? 'deletedAt' : 'createdAt');
-  const from = lives
+  // Pods that are deleted one after the other are replaced in between, and all of the replacements are still news.
+  const turnedAt = field === 'createdAt' ? -1 : latest('createdAt');
+  const changed = field === 'createdAt' ? lives.filter(({ deletedAt }) => deletedAt === undefined) : lives;
+  const from = changed
     .flatMap((one) => one[field] ?? [])
     .sort((a, b) => b - a)
     .reduce((first, time) => (time > turnedAt && first - time < IN_A_ROW_MS ? time : first), at);
-  const pods = lives
+  const pods = changed
     .filter((one) => (one[field] ?? Number.NEGATIVE_INFINITY) >= from - TOGETHER_MS)
     .map(({ key }) => key);
   if (pods.length === 0 || pods.length > actual + (field === 'deletedAt' ? lives.length : 0)) return undefined;
