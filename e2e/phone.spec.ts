@@ -102,6 +102,15 @@ test('feedback closes the keyboard, and the words are back after a typed command
   await expectUncovered(button(page, 'kubectl'), 44);
 });
 
+test('a long warning does not hide what a command has done', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/rolling-updates.html#4');
+  await tab(page, TERMINAL).tap();
+  await prompt(page).tap();
+  await page.keyboard.type('kubectl rollout undo deployment shop\n');
+  await expect(button(page, /^deployment.apps\/shop rolled back\s+Warning:/)).toBeVisible();
+  await expectPicture(page);
+});
+
 test('a task that waits for the effect of Apply says so, and does not lead back to the file', { tag: '@long' }, async ({
   page,
 }) => {

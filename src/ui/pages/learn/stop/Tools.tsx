@@ -227,6 +227,15 @@ function useHasTyped(): boolean {
   return typedAt !== first;
 }
 
+const isWarning = (line: string): number => Number(line.startsWith('Warning:'));
+
+/** kubectl warns first, and a long warning would leave no room for what the command has done. */
+const withWarningsLast = (output: string): string =>
+  output
+    .split('\n')
+    .toSorted((a, b) => isWarning(a) - isWarning(b))
+    .join('\n');
+
 /** Below the picture, what the command that it shows has printed. */
 function Result({ onOpen }: { onOpen(): void }) {
   const output = useStore(terminalsStore(useSession()), ({ shown, typedAt }) => {
@@ -245,7 +254,7 @@ function Result({ onOpen }: { onOpen(): void }) {
       data-warns={output.includes('Warning:')}
       onClick={onOpen}
     >
-      <samp>{translatedOutput(output) || '…'}</samp>
+      <samp>{withWarningsLast(translatedOutput(output)) || '…'}</samp>
     </button>
   );
 }

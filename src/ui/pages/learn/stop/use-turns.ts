@@ -20,7 +20,9 @@ export function useChangingLines(onChange: () => void): void {
       clearTimeout(timer);
       timer = setTimeout(() => {
         const now = terminals.getState();
-        if (now.typedAt === typedAt && !now.shown?.summary?.errors.length && !now.shown?.editor) tell();
+        // A line may be typed before the terminal was ever read, and the change was then that of an earlier line.
+        if (now.shown?.changeAt === undefined) return;
+        if (now.typedAt === typedAt && !now.shown.summary?.errors.length && !now.shown.editor) tell();
       }, GLANCE_MS);
     });
     return () => {
