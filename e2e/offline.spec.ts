@@ -107,6 +107,17 @@ test('presenting fetches the whole copy in the reader’s language', { tag: '@lo
   expect(files.filter((path) => /languages\/(es|zh)/.test(path))).toEqual([]);
 });
 
+test('installing the page during the first visit fetches the whole copy', { tag: '@long' }, async ({ page }) => {
+  const { host } = await deployedSite();
+  await page.goto(host.url);
+  await expect(page.getByRole('heading').first()).toBeVisible();
+  expect(await keptFiles(page)).toEqual([]);
+  await page.evaluate(() => dispatchEvent(new Event('appinstalled')));
+  await expect(page.getByText(say('offline.ready'))).toBeVisible(INSTALLS);
+  expect(await keptFiles(page)).toContain(UNUSED);
+  host.close();
+});
+
 test('a reader who has the whole copy of an earlier release gets a whole one again', { tag: '@long' }, async ({
   page,
 }) => {

@@ -1,20 +1,14 @@
 import { LOADED_CHANNEL, type OfflineRequest } from '../../../loading/offline-messages.ts';
 import { watchLoads } from '../../../loading/watch-loads.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-
-/** Until then the line belongs to the engine and to the first act. */
-const AFTER_MS = 4_000;
-const INSTALLED = '(display-mode: standalone), (display-mode: minimal-ui)';
+import { AFTER_MS, keepWholeOnceInstalled } from './installed.ts';
 
 /** Has the browser keep the files that the reader uses, and all of them once the page is installed as an app. */
 export function keepForOffline(): void {
-  const keepWhole = (): void => void import('./whole-copy.tsx').then(({ keepWholeCopy }) => keepWholeCopy());
-  addEventListener('appinstalled', keepWhole);
+  keepWholeOnceInstalled();
   setTimeout(async () => {
     const registration = await register();
-    if (registration === undefined) return;
-    reportLoads(registration);
-    if (matchMedia(INSTALLED).matches) keepWhole();
+    if (registration !== undefined) reportLoads(registration);
   }, AFTER_MS);
 }
 

@@ -4,6 +4,7 @@ import { createWorkerSource, loadVisitRecording } from '../../../client/client.t
 import { renderPage } from '../../kit/failures/render-page.tsx';
 import { rememberVisit, TOUR } from '../../kit/first-visit.ts';
 import { takeFontsAfter } from '../../kit/fonts.ts';
+import { keepWholeOnceInstalled } from '../../kit/offline/installed.ts';
 import { SessionContext } from '../../session/context.ts';
 import { createSession } from '../../session/create-session.ts';
 import { keepPreferences } from '../../session/preferences.ts';
@@ -14,6 +15,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
 
 keepPreferences(() => localStorage);
+keepWholeOnceInstalled();
 const recording = loadVisitRecording();
 void takeFontsAfter(recording);
 // The first picture is drawn before the engine takes the connection and a core.
