@@ -22,6 +22,7 @@ const ENTRIES = {
   remark: 'src/server/figures/remark.ts',
   'markdown-it': 'src/server/figures/markdown-it.ts',
   slidev: 'src/server/figures/slidev.ts',
+  'language-process': 'src/server/figures/language-process.ts',
   ...Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, `src/server/commands/${name}.ts`])),
 };
 

@@ -4,9 +4,10 @@ import type { Plugin } from 'vite';
 import { sentencesOf } from '../../src/lessons/format/overlay.ts';
 import { FRAME_TRANSLATIONS } from '../../src/ui/pages/embed/poster/translated-words.ts';
 import { LAB_TRANSLATIONS } from '../../src/ui/pages/lab/site/translated-words.ts';
-import { LANGUAGES } from '../../src/words/languages.ts';
+import { catalogue, type Translation } from '../../src/words/catalogue.ts';
+import { LANGUAGES, tagOf } from '../../src/words/languages.ts';
 import { outputTranslator } from '../../src/words/output-translator.ts';
-import { outputPhrasesOf, translationOf } from '../texts/catalogues.ts';
+import { cataloguesOf, outputPhrasesOf, translationOf } from '../texts/catalogues.ts';
 import { lessonAt, lessonPaths } from '../texts/lesson-files.ts';
 import { dataScript, gzipped, literalOf } from './data-script.ts';
 import { smallScript } from './small-script.ts';
@@ -27,11 +28,11 @@ export function compiledMessages(): Plugin {
   };
 }
 
-/** A figure is always in English, and its labels have no values, so its scripts need nothing that formats messages. */
+/** A figure's labels have no values, so its script needs nothing that formats messages. */
 export const englishFigures = (): Plugin => ({
   name: 'english-figures',
   apply: 'build',
-  applyToEnvironment: ({ name }) => name === 'figure' || name === 'figurePlayer',
+  applyToEnvironment: ({ name }) => name === 'figure',
   load: {
     filter: { id: /\/src\/ui\/pages\/figure\/text\.ts$/ },
     handler: () => "export { default as TEXT } from '../../../languages/en/figure-player.json';",
@@ -41,7 +42,7 @@ export const englishFigures = (): Plugin => ({
 /**
  * Makes a script of each language's catalogues, which src/boot.ts runs before the page's own, and a script of each lesson's
  * phrases, which is loaded with that lesson. They may run in any order. A lab and an embed have small scripts
- * for what they say before their cluster starts.
+ * for what they say before their cluster starts. A figure has one for its labels, and one that starts its worker.
  */
 export function languageScripts(): Plugin {
   return {
@@ -52,11 +53,12 @@ export function languageScripts(): Plugin {
       const unpacker = await smallScript('loading/value-at-once.ts', 'unpacker');
       const groups = phraseGroups();
       for (const code of Object.keys(LANGUAGES).filter((one) => one !== 'en')) {
-        const { catalogues, phrases, comma, spacing } = translationOf(code);
+        const translation = translationOf(code);
+        const { catalogues, phrases, comma, spacing } = translation;
         const messages = JSON.stringify(compiled(JSON.stringify(catalogues), `src/languages/${code}`));
         const typography = `comma:${JSON.stringify(comma)},spacing:${spacing}`;
         const output = `output:(${outputTranslator})(${JSON.stringify(outputPhrasesOf(code))})`;
-        const fields = `code:"${code}",${typography},${output},script:document.currentScript.src,catalogues:unpacker.valueAtOnce(${literalOf(gzipped(withoutRepeats(messages)))}),phrases:globalThis.phrases??={}`;
+        const fields = `code:"${code}",${typography},${output},script:globalThis.document?.currentScript.src,isCompiled:true,catalogues:unpacker.valueAtOnce(${literalOf(gzipped(withoutRepeats(messages)))}),phrases:globalThis.phrases??={}`;
         this.emitFile({
           type: 'asset',
           fileName: `languages/${code}.js`,
@@ -71,6 +73,8 @@ export function languageScripts(): Plugin {
             fileName: `languages/${code}-${name}.js`,
             source: asciiOnly(`globalThis.${variable}=${sourceOf(words)};`),
           });
+        for (const [name, source] of Object.entries(figureScripts(translation)))
+          this.emitFile({ type: 'asset', fileName: `languages/${code}-${name}.js`, source });
         for (const [name, sentences] of Object.entries(groups)) {
           const own = Object.fromEntries(sentences.map((one) => [one, phrases[one]]));
           const script = `${code}/${name}.js`;
@@ -78,6 +82,23 @@ export function languageScripts(): Plugin {
         }
       }
     },
+  };
+}
+
+function figureScripts(translation: Translation): Record<'figure' | 'engine', string> {
+  const { code } = translation;
+  const { 'figure-player': labels = {}, encoders = {} } = cataloguesOf('en');
+  const errors = catalogue('encoders', encoders, translation);
+  const words = {
+    ...catalogue('figure-player', labels, translation),
+    code,
+    tag: tagOf(code),
+    errors: Object.fromEntries(Object.entries(encoders).map(([key, english]) => [english, errors[key]])),
+  };
+  return {
+    figure: asciiOnly(`(globalThis.orreryFigureWords??={}).${code}=${JSON.stringify(words)};`),
+    // The engine looks for its parts in `../assets/`, which is the same folder from here.
+    engine: `importScripts(...["${code}.js","../figures/engine.js"].map(path=>new URL(path,self.engineUrl??location.href)));`,
   };
 }
 

@@ -1,4 +1,4 @@
-/** The page's end of the one worker that all its figures share. It runs one job at a time. */
+/** The page's end of the one worker that all its figures share. It runs one job at a time, in one language. */
 
 import type { FigureEngineScope, FromFigureWorker } from '../figures/figure.worker.ts';
 import type { Job, Results } from '../figures/jobs.ts';
@@ -19,6 +19,7 @@ export class FigureMistakes extends Error {
 
 /** Beside the script that this is a part of. */
 const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElement).src).href;
+const languageScript = (name: string): string => new URL(`../languages/${name}.js`, workerUrl).href;
 
 /** The worker takes about 90 MB, and gives them back when it has had nothing to do for so long. */
 const IDLE_MS = 500;
@@ -28,12 +29,15 @@ const IDLE_IN_USE_MS = 10_000;
 const IDLE_LIVE_MS = 60_000;
 
 let worker: Worker | undefined;
+let workerLanguage: string | undefined;
 let idle: ReturnType<typeof setTimeout> | undefined;
 let keptUntil = 0;
 let queue: Promise<unknown> = Promise.resolve();
 
 function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
   return new Promise((resolve, reject) => {
+    if (job.lang !== workerLanguage) endWorker();
+    workerLanguage = job.lang;
     worker ??= new Worker(address());
     worker.onmessage = ({ data }) => resolve(data);
     worker.onerror = (event) => {
@@ -55,19 +59,43 @@ export function renewWorker(): void {
   queue = queue.then(endWorker);
 }
 
+type Page = Window & FigureEngineScope;
+
+/** Where no worker can start: the hidden frames that have the engine in a translation, by its code. */
+const frames: Record<string, Page> = {};
+
 async function anywhere(job: Job): Promise<FromFigureWorker> {
-  const scope = globalThis as FigureEngineScope;
-  for (const address of scope.orreryReplyTo ? [] : workerAddresses(workerUrl)) {
+  const { lang } = job;
+  let page: Page | undefined = lang ? frames[lang] : window;
+  for (const address of page?.orreryReplyTo
+    ? []
+    : workerAddresses(lang ? languageScript(`${lang}-engine`) : workerUrl)) {
     const reply = await inWorker(job, address).catch(() => undefined);
     if (reply !== undefined) return reply;
   }
-  if (scope.orreryReplyTo === undefined)
-    await new Promise((onload, reject) => {
-      const onerror = (): void => reject(new Error(`${workerUrl} could not be loaded`));
-      document.head.append(Object.assign(document.createElement('script'), { src: workerUrl, onload, onerror }));
-    }).then(() => untilStarted('orreryFigure'));
-  return (await scope.orreryReplyTo?.(job)) as FromFigureWorker;
+  page ??= await frameIn(lang as string);
+  if (page.orreryReplyTo === undefined) {
+    await runIn(page, workerUrl);
+    await untilStarted('orreryFigure', page);
+  }
+  return (await page.orreryReplyTo?.(job)) as FromFigureWorker;
 }
+
+/** A translation is a global variable, so each gets a window of its own. */
+async function frameIn(lang: string): Promise<Page> {
+  const frame = document.createElement('iframe');
+  await new Promise((onload) => document.head.append(Object.assign(frame, { onload })));
+  const page = frame.contentWindow as Page;
+  await runIn(page, languageScript(lang));
+  frames[lang] = page;
+  return page;
+}
+
+const runIn = ({ document }: Page, src: string): Promise<unknown> =>
+  new Promise((onload, reject) => {
+    const onerror = (): void => reject(new Error(`${src} could not be loaded`));
+    document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror }));
+  });
 
 /** Rejects with `FigureMistakes` where the figure is wrong. A job that `isWanted` no longer when its turn comes is dropped. */
 export function ask<Want extends keyof Results>(

@@ -14,7 +14,7 @@ import { catalogue } from '../words/catalogue.ts';
 import { ofCluster } from './architecture-cluster.ts';
 import { TEXT } from './text.ts';
 
-const OWN_KEYS = ['view', 'title', 'cluster', 'hide', 'words', 'links'];
+const OWN_KEYS = ['view', 'title', 'lang', 'cluster', 'hide', 'words', 'links'];
 
 /** Before the reader has chosen a part, Play goes from one of these to the next. */
 const IN_TURN = ['controller-manager', 'scheduler', 'kubelet', 'kube-proxy'] as const;

@@ -18,6 +18,8 @@ export interface Job extends RecordOptions {
   readonly text: string;
   readonly files?: Files;
   readonly order?: TickOrder;
+  /** The language that the engine has to be started in, unless that is English. */
+  readonly lang?: string;
 }
 
 export interface Results {

@@ -14,6 +14,7 @@ import {
   plainText,
   type WrittenFigure,
 } from '../model/figures/figure.ts';
+import { languageNamedIn } from '../model/figures/language.ts';
 import { joinParsed, type Parsed } from '../model/figures/parsed.ts';
 import { isWholeMap, namesInShow, type Outline, partsIn } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/steps/steps.ts';
@@ -24,6 +25,7 @@ import { type Complaint, complaintsOf } from '../runs/schema/check.ts';
 import { lineIn, spelledOut } from '../runs/schema/read.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
+import { LANGUAGES, languageFor } from '../words/languages.ts';
 import { asArchitecture, ofArchitecture, ofWishes } from './architecture.ts';
 import { contentsOf } from './contents.ts';
 import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
@@ -87,7 +89,7 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
 
   if (IDEAS.some((idea) => idea === fields.view && idea !== 'labels'))
     return all([['view', TEXT.isPicture(`${fields.view}`)]]);
-  const misplaced = [...ofArchitecture(fields)];
+  const misplaced = [...ofLanguage(fields, text), ...ofArchitecture(fields)];
   if (misplaced.length > 0) return all(misplaced);
   const spelled = spellOut(fields, namespace);
   const ofForm = [...spelled.complaints, ...complaintsOf(spelled.fields, FIGURE_SCHEMA, '', TEXT.whole)];
@@ -123,6 +125,14 @@ const outlineOf = (fields: Fields): Outline => ({
   show: scalarsIn(fields.show).join(' '),
   isInteractive: fields.interactive === true,
 });
+
+function* ofLanguage(fields: Fields, text: string): Generator<Complaint> {
+  if (!('lang' in fields)) return;
+  const tag = `${fields.lang ?? ''}`.slice(0, 40);
+  const code = languageFor(tag);
+  if (code === undefined) yield ['lang', TEXT.language(tag, Object.keys(LANGUAGES).join(', '))];
+  else if (code !== (languageNamedIn(text) ?? 'en')) yield ['lang', TEXT.languageLine(code)];
+}
 
 function flawOfFile(name: string, text: string): string | undefined {
   const { documents, mistake } = readYaml(text);

@@ -4,6 +4,7 @@ import { LESSON_SCHEMA } from '../lessons/read/schema/lesson.ts';
 import { ADD_ONS } from '../model/figures/figure.ts';
 import { MAP_LAYERS } from '../model/map-layers.ts';
 import { type Fields, map, oneOf, type Schema } from '../runs/schema/forms.ts';
+import { LANGUAGES } from '../words/languages.ts';
 
 const LESSON = LESSON_SCHEMA.properties as Record<'cluster' | 'stops', Schema>;
 export const STOP = LESSON.stops.items?.properties as Record<
@@ -106,6 +107,7 @@ const TASK = fields(
 
 export const FIGURE_SCHEMA: Schema = fields({
   title: text('Its name, for screen readers and exported files. The default is the first caption.', 100),
+  lang: text(`Its language: ${Object.keys(LANGUAGES).join(', ')}.`, 40),
   manifest: described(
     MANIFEST,
     'Files beside the page, or YAML below `manifest: |`. They are applied before the first frame, and their pods get up to 90 seconds to become ready.',

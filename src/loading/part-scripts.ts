@@ -57,8 +57,8 @@ export const folderOfParts = (owner: PartsOwner): string | undefined =>
   (globalThis as unknown as Scope)[`${owner}Scripts`]?.folder;
 
 /** For a page that has loaded an engine's first script: rejects if the rest of that engine does not arrive. */
-export const untilStarted = async (owner: PartsOwner): Promise<void> =>
-  (globalThis as unknown as Scope)[`${owner}Scripts`]?.started;
+export const untilStarted = async (owner: PartsOwner, page: object = globalThis): Promise<void> =>
+  (page as Scope)[`${owner}Scripts`]?.started;
 
 /** Blocks a worker until a part of the engine has arrived, and gives its exports. Undefined if it does not arrive. */
 export function importPartNow(owner: PartsOwner, name: string): { readonly default?: unknown } | undefined {

@@ -13,6 +13,8 @@ export interface Translation {
   readonly code: string;
   /** By the path of their file in the folder, without `.json`. */
   readonly catalogues: Readonly<Record<string, Catalogue>>;
+  /** Its messages are compiled already, as they are in a language's built script. */
+  readonly isCompiled?: boolean;
   /** The sentences of lessons, by their English. In a page these are the lessons that have been loaded. */
   readonly phrases: Readonly<Record<string, string>>;
   /** For the sentences of ours that a cluster prints. */
@@ -65,7 +67,7 @@ export type Messages<English> = {
 export function catalogue<English extends Catalogue>(
   name: string,
   english: English,
-  { code, catalogues, spacing }: Translation = PAGE_TRANSLATION,
+  translation: Translation = PAGE_TRANSLATION,
 ): Messages<English> {
   const group = (source: Catalogue, translated: Catalogue | undefined): object => {
     const messages: Record<string, unknown> = {};
@@ -75,14 +77,19 @@ export function catalogue<English extends Catalogue>(
       const end = key.indexOf('(');
       // Translation tools write an empty string for what is not translated yet.
       const message = (other || own) as string;
+      const language = other ? translation : NO_TRANSLATION;
       if (isGroup(own)) messages[key] = group(own, other as Catalogue | undefined);
-      else if (end < 0) messages[key] = compile(message);
-      else messages[key.slice(0, end)] = other ? formatter(key, message, code, spacing) : formatter(key, message, 'en');
+      else if (end < 0) messages[key] = compiledOf(message, language);
+      else messages[key.slice(0, end)] = formatter(key, message, language);
     }
     return messages;
   };
-  return group(english, catalogues[name]) as Messages<English>;
+  return group(english, translation.catalogues[name]) as Messages<English>;
 }
+
+/** The commands compile their English as they run, but take a translation from its built script. */
+const compiledOf = (message: string, { isCompiled }: Translation): ReturnType<typeof compile> =>
+  isCompiled ? message : compile(message);
 
 /** In the built page a message is compiled already, and can be an array. */
 export const isGroup = (value: string | Catalogue): value is Catalogue =>
@@ -98,12 +105,12 @@ export function signatureOf(key: string): { name: string; values?: string[]; isB
 function formatter(
   key: string,
   message: string,
-  code: string,
-  spacing?: Translation['spacing'],
+  language: Translation,
 ): (...given: Record<string, Value>[]) => unknown {
+  const { code, spacing } = language;
   let prepared: (ReturnType<typeof signatureOf> & { readonly compiled: ReturnType<typeof compile> }) | undefined;
   return (...given) => {
-    prepared ??= { ...signatureOf(key), compiled: compile(message) };
+    prepared ??= { ...signatureOf(key), compiled: compiledOf(message, language) };
     const { values = [], isByName, compiled } = prepared;
     const named = Object.fromEntries(
       values.map((value, index) => [value, (isByName ? given[0]?.[value] : given[index]) ?? undefined]),

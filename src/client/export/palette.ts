@@ -12,18 +12,21 @@ export interface Look {
   readonly theme?: Theme;
   /** Other values for tokens, as a site's brand has them: `{ '--brand': '#146149', '--font': 'Georgia, serif' }`. */
   readonly tokens?: Readonly<Record<string, string>>;
+  /** The code of its language. By default it is the page's. */
+  readonly lang?: string;
 }
 
 /** An exported file has no page around it whose language would keep a viewer from choosing Japanese shapes. */
-const CHINESE = PAGE_TRANSLATION.code === 'zh' ? "'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', " : '';
+const withChinese = (fonts: string): string =>
+  fonts.replace(/, ((sans-)?serif|monospace)$|$/, ", 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC'$&");
 
 /** Text is measured in Inter. Where that is missing, these fonts are no wider, so that nothing overlaps. */
 const FONTS = {
-  '--font': `Inter, 'Helvetica Neue', Helvetica, Arial, 'Liberation Sans', Roboto, ${CHINESE}sans-serif`,
-  '--mono': `'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', ${CHINESE}monospace`,
+  '--font': "Inter, 'Helvetica Neue', Helvetica, Arial, 'Liberation Sans', Roboto, sans-serif",
+  '--mono': "'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
 };
 
-export function paletteOf({ theme = 'light', tokens: own }: Look = {}): Palette {
+export function paletteOf({ theme = 'light', tokens: own, lang = PAGE_TRANSLATION.code }: Look = {}): Palette {
   const values: Record<string, string> = {
     ...tokensIn(':root'),
     ...tokensIn(`:root[data-theme="${theme}"]`),
@@ -31,13 +34,14 @@ export function paletteOf({ theme = 'light', tokens: own }: Look = {}): Palette 
     ...own,
   };
   const known = new Map<string, string>();
+  const fontsOf = (name: string): string => (lang === 'zh' ? withChinese : String)(values[name] as string);
   return {
     colour(colour) {
       if (!known.has(colour)) known.set(colour, hexOf(channelsOf(colour, values, theme === 'dark')));
       return known.get(colour) as string;
     },
-    font: values['--font'] as string,
-    mono: values['--mono'] as string,
+    font: fontsOf('--font'),
+    mono: fontsOf('--mono'),
   };
 }
 

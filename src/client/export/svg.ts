@@ -6,7 +6,7 @@ import { type SvgOptions, sceneToSvg } from '../../scene/kit/svg.ts';
 import { paragraphOf, withStop } from '../../words/writing.ts';
 import { type Look, paletteOf, type Theme } from './palette.ts';
 
-export interface SvgFileOptions extends Omit<SvgOptions, 'palette' | 'darkPalette'>, Pick<Look, 'tokens'> {
+export interface SvgFileOptions extends Omit<SvgOptions, 'palette' | 'darkPalette'>, Pick<Look, 'tokens' | 'lang'> {
   /** With `auto` the picture is light, and dark where its viewer prefers that. */
   readonly theme?: Theme | 'auto';
   readonly caption?: Caption | string;
@@ -14,11 +14,14 @@ export interface SvgFileOptions extends Omit<SvgOptions, 'palette' | 'darkPalett
   readonly captionHeight?: number;
 }
 
-export function svgOf(scene: Scene, { theme, tokens, caption, captionHeight, ...options }: SvgFileOptions): string {
+export function svgOf(
+  scene: Scene,
+  { theme, tokens, lang, caption, captionHeight, ...options }: SvgFileOptions,
+): string {
   return sceneToSvg(withCaption(scene, caption, captionHeight), {
     ...options,
     description: options.description ?? descriptionOf(scene, caption),
-    palette: paletteOf({ theme: theme === 'auto' ? 'light' : theme, tokens }),
+    palette: paletteOf({ theme: theme === 'auto' ? 'light' : theme, tokens, lang }),
     darkPalette: theme === 'auto' ? paletteOf({ theme: 'dark', tokens }) : undefined,
   });
 }

@@ -1,5 +1,6 @@
 /** Finds the parts that an author names, and outlines them. */
 import { isPartNamed } from '../../model/shown-parts.ts';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
 import { bottom, centre, inset, overlaps, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Box, Colour, Mark, RectMark, TextMark } from '../kit/scene.ts';
@@ -21,11 +22,19 @@ const COMPONENTS: readonly (readonly [RegExp, string])[] = [
   [/^(kubectl|you)$/, 'kubectl'],
 ];
 
+const TRANSLATED = PAGE_TRANSLATION.catalogues['cluster/names']?.components as Record<string, string> | undefined;
+
 const plain = (name: string): string => name.toLowerCase().replace(/^(the|an?|each) |['’]s$|`/g, '');
 
-/** The component that goes by this name in a sentence. */
-export const componentNamed = (name: string): string | undefined =>
-  COMPONENTS.find(([words]) => words.test(plain(name)))?.[1];
+const inEnglish = (name: string): string | undefined => COMPONENTS.find(([words]) => words.test(plain(name)))?.[1];
+
+function inTranslation(name: string): string | undefined {
+  const withoutArticle = (id: string): string | undefined => TRANSLATED?.[id]?.replace(/^[a-z]+ /, '').toLowerCase();
+  return COMPONENTS.find(([, id]) => withoutArticle(id) === name.toLowerCase())?.[1];
+}
+
+/** The component that goes by this name in a sentence, in English or in the figure's language. */
+export const componentNamed = (name: string): string | undefined => inEnglish(name) ?? inTranslation(name);
 
 /**
  * The zone that has this name; or else by their ids, as in a lesson; or else by the name or the
@@ -74,7 +83,7 @@ export function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | u
 }
 
 export function linesSaying({ marks }: Box, written: string): TextMark[] | undefined {
-  const name = (componentNamed(written) ?? plain(written)).replace('/', ' ');
+  const name = (inEnglish(written) ?? plain(written)).replace('/', ' ');
   const words = new RegExp(`(^|\\W)${name.replace(/[^\w ]/g, '\\$&')}(\\W|$)`, 'i');
   const lines = marks.filter((mark) => mark.type === 'text');
   const runs = [1, 2, 3].flatMap((count) => lines.map((_, i) => lines.slice(i, i + count)));

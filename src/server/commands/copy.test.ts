@@ -14,12 +14,19 @@ const ALWAYS = [
   'learn/stills/en-etcd-wide.js',
 ];
 const EMBED = ['assets/Flow.embed-12345678.js', 'embed-stills/en-a.js', 'embed.html', 'lab.js'];
-const GERMAN = ['languages/de.js', 'languages/de/etcd.js', 'learn/de/etcd.html', 'learn/stills/de-etcd-wide.js'];
+const GERMAN = [
+  'languages/de.js',
+  'languages/de-engine.js',
+  'languages/de-figure.js',
+  'languages/de/etcd.js',
+  'learn/stills/de-etcd-wide.js',
+];
 const OTHERS = [
   'figures/index.html',
   'figures/recordings/a.js',
   'languages/de-lab.js',
   'languages/zh.js',
+  'learn/de/etcd.html',
   'manual/index.html',
   'orrery.html',
 ];
@@ -46,6 +53,9 @@ it.each([
   ['<script src="/orrery/lab.js"></script>', EMBED],
   ['<html lang=de-AT>', GERMAN],
   ["i18n: { locales: ['en', 'de'] }", GERMAN],
+  ['```orrery\nlang: de\n```', GERMAN],
+  ['<pre class="orrery">lang: &quot;de_AT&quot;</pre>', GERMAN],
+  ['[Lesson](/orrery/learn/de/etcd.html)', [...GERMAN, 'learn/de/etcd.html']],
   ['<html lang="default">', []],
   ['<iframe src="orrery/embed.html?lang=de">', [...EMBED, ...GERMAN, 'languages/de-lab.js']],
   ['[Take it](/orrery/orrery.html)', ['orrery.html']],

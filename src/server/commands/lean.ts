@@ -19,6 +19,8 @@ const PARTS: Readonly<Record<string, Part>> = {
   },
   'single-file': { files: /^orrery\.html$/, isUsedIn: (text) => /(?<!shortcodes\/)\borrery\.html/.test(text) },
   previews: { files: /^previews\//, isUsedIn: (text) => /\bpreviews\/\w+\.png/.test(text) },
+  // They are for search engines. Orrery's own links name the language in their query.
+  'translated-pages': { files: /^learn\/[a-z]{2}\//, isUsedIn: (text) => /\blearn\/[a-z]{2}\//.test(text) },
   schema: { files: /\.schema\.json$/, isUsedIn: (text) => /\blesson\.schema\.json/.test(text) },
 };
 
@@ -52,7 +54,7 @@ export class LeanCopy {
     for (const code of TRANSLATIONS)
       if (
         new RegExp(
-          `\\b(lang(uage)?(Code)?|(default)?[lL]ocales?)["']?\\s*[=:]\\s*(\\[[^\\]]*)?["']?\\b${code}\\b|learn/${code}/`,
+          `\\b(lang(uage)?(Code)?|(default)?[lL]ocales?)["']?\\s*[=:]\\s*(\\[[^\\]]*)?(["']|&#?\\w+;)?\\b(${code}|${code.toUpperCase()})(\\b|_)|learn/${code}/`,
         ).test(text)
       )
         this.#lacking.delete(code);

@@ -9,9 +9,13 @@ import { PictureError } from '../../headless/picture-error.ts';
 import { placeOfStep, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { firstValueOf, isPlayable, listOfValues } from '../../model/figures/controls.ts';
 import { type Figure, type FigureMistake, plainText } from '../../model/figures/figure.ts';
+import { languageNamedIn } from '../../model/figures/language.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
 import { unlessStuck } from '../../model/steps/setback.ts';
+import { USUAL_LIMIT } from '../../model/work.ts';
+import { languageFor } from '../../words/languages.ts';
 import { type FoundFigure, sourceOf } from '../figures/findings.ts';
+import { inLanguage } from '../figures/in-language.ts';
 import { readFigureAt } from '../figures/site-files.ts';
 import { reportOf } from './files.ts';
 
@@ -20,13 +24,31 @@ interface Choices {
   readonly value?: string;
 }
 
-/** The figure at its end, after its buttons were pressed in turn or its task was solved. */
+export type FigurePicture = Rendering & { readonly title: string; readonly lang?: string };
+
+/** `limit` is that of the job around it, which a process for the figure's language does not share. */
 export async function pictureOfFigure(
   path: string,
   blocks: readonly FoundFigure[],
   choices: Choices,
+  wanted: Wanted,
+  limit: number = USUAL_LIMIT,
+): Promise<FigurePicture> {
+  const source = sourceOf(path, chosen(blocks, choices.block));
+  const lang = 'text' in source ? languageFor(languageNamedIn(source.text)) : undefined;
+  if (lang === undefined) return pictureInThisProcess(path, blocks, choices, wanted);
+  const picture = inLanguage(lang, 'picture', limit, path, blocks, choices, wanted);
+  if ('places' in picture) throw new PictureError(picture.places);
+  return { ...picture, lang };
+}
+
+/** The figure at its end, after its buttons were pressed in turn or its task was solved. */
+export async function pictureInThisProcess(
+  path: string,
+  blocks: readonly FoundFigure[],
+  choices: Choices,
   { step, width = WIDE_FROM }: Wanted,
-): Promise<Rendering & { readonly title: string }> {
+): Promise<FigurePicture> {
   const figureFound = chosen(blocks, choices.block);
   const source = sourceOf(path, figureFound);
   if ('what' in source) throw new PictureError([{ file: 0, ...source }]);

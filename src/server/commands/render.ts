@@ -61,19 +61,22 @@ export async function run(typed: RenderArguments): Promise<number> {
   try {
     checkOut(given);
     const job = `Drawing ${files.join(', ')}`;
+    const allowance = progress.quietAllowanceFor(job);
     const {
+      lang,
       scene,
       caption,
       title,
       warnings = [],
       notes = [],
-    } = await progress.run(job, () => pictureOf(given), progress.quietAllowanceFor(job));
+    } = await progress.run(job, () => pictureOf(given, allowance.limit), allowance);
     for (const warning of warnings) console.error(`Warning: ${warning}`);
     for (const note of [...notes, ...(scene.advice ? [scene.advice] : [])]) console.error(note);
     const text = isMermaid(out)
       ? (scene.mermaid ?? '')
       : svgOf(scene, {
           theme,
+          lang,
           title: given.title ?? title,
           caption: (given.caption ?? caption) || undefined,
           fontFaces: given['no-fonts'] ? undefined : FONT_FACES,
@@ -161,7 +164,10 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   'ignore-errors': ['manifest'],
 };
 
-async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly title: string }> {
+async function pictureOf(
+  given: RenderArguments,
+  limit: number,
+): Promise<Rendering & { readonly title: string; readonly lang?: string }> {
   const { files, seed, 'kubernetes-version': version, profile, workers, cpu, memory } = given;
   const wanted = wantedOf(given);
   const isWhole = (path: string): boolean => isFolder(path) || ARCHIVE_NAME.test(path);
@@ -179,7 +185,13 @@ async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly
   switch (kind) {
     case 'figure': {
       const [path = ''] = files;
-      return (await import('./render-figure.ts')).pictureOfFigure(path, figuresIn(path, text) ?? [], given, wanted);
+      return (await import('./render-figure.ts')).pictureOfFigure(
+        path,
+        figuresIn(path, text) ?? [],
+        given,
+        wanted,
+        limit,
+      );
     }
     case 'lesson':
       return ofLesson(text, { ...(seed !== undefined && { seed }), ...(version && { version }) }, wanted);

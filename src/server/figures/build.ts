@@ -5,13 +5,16 @@ import { dirname, relative, resolve } from 'node:path';
 import { checkFigure, type Films, type Fit, filmsOf, HIGHER_LIMIT, stillOf } from '../../figures/index.ts';
 import { isPlayable } from '../../model/figures/controls.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
+import { languageNamedIn } from '../../model/figures/language.ts';
 import { forSlide } from '../../model/figures/size.ts';
 import type { Files } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
+import { languageFor } from '../../words/languages.ts';
 import { reportOf } from '../commands/files.ts';
 import { Progress, whyTooLarge } from '../commands/progress.ts';
 import { lineOfBlock } from './blocks.ts';
 import { type Cache, cached, cacheIn } from './cache.ts';
+import { inLanguage, versionOfLanguage } from './in-language.ts';
 import { type RecordedFigure, recordFigure, saveRecordings } from './recordings.ts';
 import { readFigureAt, type SearchFolders, siteFile } from './site-files.ts';
 
@@ -46,12 +49,15 @@ export function buildFigure(
   const read = readFigureAt(text, place);
   const { files, paths } = read;
   if ('mistakes' in read) return { mistakes: read.mistakes, paths };
+  const lang = languageFor(languageNamedIn(text));
   const key = createHash('sha256')
-    .update(JSON.stringify([text, files, allowance.limit]))
+    .update(JSON.stringify([text, files, allowance.limit, lang && versionOfLanguage(lang)]))
     .digest('hex');
   if (!known.has(key)) {
     if (known.size >= MOST_KNOWN) known.clear();
-    const checked = cached(cache, key, () => checkedOf(read.figure, allowance));
+    const checked = cached(cache, key, () =>
+      lang ? inLanguage(lang, 'check', text, files, allowance.limit) : checkedOf(read.figure, allowance),
+    );
     let recorded: RecordedFigure | undefined;
     known.set(
       key,
@@ -62,7 +68,9 @@ export function buildFigure(
             remarks: checked.remarks,
             recordings: () =>
               (recorded ??= cached(cache, `${key}-films`, () =>
-                recordFigure(latestFilmsOf(read.figure, checked.still), checked.still.controls),
+                lang
+                  ? inLanguage(lang, 'record', text, files, checked.still)
+                  : recordingsOf(read.figure, checked.still),
               )),
           },
     );
@@ -79,11 +87,14 @@ function latestFilmsOf(figure: Figure, fit: Fit | undefined): Films {
   return latest.films;
 }
 
-type Checked =
+export const recordingsOf = (figure: Figure, still: BuiltFigure['still']): RecordedFigure =>
+  recordFigure(latestFilmsOf(figure, still), still.controls);
+
+export type Checked =
   | { readonly still: BuiltFigure['still']; readonly remarks: readonly FigureMistake[] }
   | { readonly mistakes: readonly FigureMistake[] };
 
-function checkedOf(figure: Figure, allowance: Allowance): Checked {
+export function checkedOf(figure: Figure, allowance: Allowance): Checked {
   const needsMore =
     isPlayable(figure) || figure.parts !== undefined || (figure.layers !== undefined && figure.users === undefined);
   const limit = needsMore && allowance.limit === USUAL_LIMIT ? HIGHER_LIMIT : allowance.limit;

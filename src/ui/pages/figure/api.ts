@@ -2,11 +2,12 @@
  * What the scripts of a figure know of each other. `kube-orrery.js` reserves its room, `figures/figure.js` shows its
  * first frame, `figures/player.js` comes with the first press, and `figures/export.js` with the first export.
  */
+import type { Look } from '../../../client/export/palette.ts';
 import type { Measuring } from '../../../model/figures/size.ts';
 import type { Files } from '../../../model/steps/steps.ts';
 import type { Still } from '../../../scene/figure/drawing.ts';
 import type { Film, Touch } from '../../../scene/figure/film.ts';
-import type { SiteLook } from './look.ts';
+import type { TEXT } from './text.ts';
 import type { FigureView } from './view.ts';
 
 /** What `data-figure` holds. A build writes all of it; without one, the player fetches the files and draws the still. */
@@ -63,19 +64,34 @@ export interface FileOrder {
   readonly title: string;
   /** What the switches and sliders stand at, in words. */
   readonly setting?: string;
-  readonly look?: SiteLook;
+  readonly look?: Look;
   readonly signal: AbortSignal;
   onProgress(done: number): void;
 }
 
+/** A figure's labels. The other fields come with a translation, from a script such as `languages/de-figure.js`. */
+export type FigureWords = typeof TEXT & {
+  readonly code?: string;
+  /** For the attribute `lang`. */
+  readonly tag?: string;
+  /** Why an export has failed, by its English. */
+  readonly errors?: Readonly<Record<string, string>>;
+};
+
 /** What the scripts leave in the page. */
 export interface FigureScope {
+  /** By the codes of their languages. */
+  orreryFigureWords?: Record<string, FigureWords>;
   /** Packed films, compressed and in base64, by the names of their scripts. */
   orreryRecordings?: Record<string, string>;
   orreryFigure?(host: HTMLElement, room: HTMLElement, data: FigureData, home: URL, sizes: Measuring): OpenFigure;
   orreryFigurePlayer?(view: FigureView, data: FigureData, home: URL): FigurePlayer;
   orreryFigureFiles?(order: FileOrder): Promise<File>;
 }
+
+/** The address of one of Orrery's pages, in a figure's language. */
+export const pageAt = (path: string, home: URL, { code }: FigureWords): string =>
+  new URL(code ? `${path}?lang=${code}` : path, home).href;
 
 const loading = new Map<string, Promise<void>>();
 

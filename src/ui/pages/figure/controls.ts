@@ -1,10 +1,9 @@
 /** The controls of one figure. They only report what the reader does; the player decides what follows. */
 
 import { type FigureControls, listOfValues } from '../../../model/figures/controls.ts';
-import type { FigureCommand } from './api.ts';
+import type { FigureCommand, FigureWords } from './api.ts';
 import { h, icon, prose } from './dom.ts';
 import { fill, type SettingControl, settingControl } from './setting.ts';
-import { TEXT } from './text.ts';
 
 export const ICONS = {
   play: 'M4.5 2.8v10.4L13 8z',
@@ -16,6 +15,7 @@ export const ICONS = {
 };
 
 export class Controls {
+  readonly words: FigureWords;
   readonly play?: HTMLButtonElement;
   readonly back?: HTMLButtonElement;
   readonly next?: HTMLButtonElement;
@@ -30,7 +30,8 @@ export class Controls {
   readonly more: HTMLButtonElement;
   readonly done = h('b', { role: 'status' });
 
-  constructor(controls: FigureControls, obey: (command: FigureCommand) => void) {
+  constructor(controls: FigureControls, words: FigureWords, obey: (command: FigureCommand) => void) {
+    this.words = words;
     const { canPlay, isPlayable, hasUsers, task, buttons: labels = [], settings = [] } = controls;
     const canGoLive = isPlayable || labels.length > 0;
     const buttonFor = (
@@ -50,14 +51,14 @@ export class Controls {
       return element;
     };
     if (canPlay || canGoLive) {
-      this.play = named(buttonFor('toggle', icon(ICONS.play)), TEXT.play);
+      this.play = named(buttonFor('toggle', icon(ICONS.play)), words.play);
       this.play.className = canPlay || hasUsers ? 'main' : 'when-live';
     }
-    if (controls.parts) this.back = named(buttonFor('back', icon(ICONS.back)), TEXT.back);
+    if (controls.parts) this.back = named(buttonFor('back', icon(ICONS.back)), words.back);
     if (canPlay) {
-      this.next = named(buttonFor('forward', icon(ICONS.next)), TEXT.next);
+      this.next = named(buttonFor('forward', icon(ICONS.next)), words.next);
       this.next.className = 'of-film';
-      const track = h('input', { className: 'of-film', type: 'range', step: 'any', ariaLabel: TEXT.position });
+      const track = h('input', { className: 'of-film', type: 'range', step: 'any', ariaLabel: words.position });
       track.oninput = () => obey({ command: 'scrub', share: track.valueAsNumber / 100 });
       track.onkeydown = (event) => {
         const command = /Right|Up/.test(event.key) ? 'forward' : 'back';
@@ -69,7 +70,7 @@ export class Controls {
       this.track = track;
     }
     this.settings = settings.map((setting, index) =>
-      settingControl(setting, (value) => obey({ command: 'set', index, value })),
+      settingControl(setting, words, (value) => obey({ command: 'set', index, value })),
     );
     this.showValues(listOfValues(controls.value));
     this.buttons = labels.map((label, index) => {
@@ -84,7 +85,7 @@ export class Controls {
       this.task = h('div', { className: 'task' }, icon(ICONS.tick), h('span', {}, ...prose(task), ' ', this.done));
     if (task && labels.length === 0) {
       const input = h('input', {
-        ariaLabel: TEXT.command,
+        ariaLabel: words.command,
         placeholder: 'kubectl …',
         spellcheck: false,
         autocapitalize: 'off',
@@ -97,11 +98,11 @@ export class Controls {
         if (input.value.trim()) obey({ command: 'act', act: input.value });
         input.value = '';
       };
-      this.prompt = h('form', { className: 'prompt', onsubmit }, input, h('button', {}, TEXT.run));
+      this.prompt = h('form', { className: 'prompt', onsubmit }, input, h('button', {}, words.run));
     }
     if (canGoLive || task)
-      this.again = Object.assign(named(buttonFor('restart'), TEXT.again), { ariaDisabled: 'true' });
-    this.more = Object.assign(named(buttonFor('menu', icon(ICONS.more)), TEXT.more), {
+      this.again = Object.assign(named(buttonFor('restart'), words.again), { ariaDisabled: 'true' });
+    this.more = Object.assign(named(buttonFor('menu', icon(ICONS.more)), words.more), {
       ariaHasPopup: 'menu',
       ariaExpanded: 'false',
     });
@@ -109,7 +110,7 @@ export class Controls {
 
   /** Where there is little room, "Start again" is an icon. */
   fit(isShort: boolean): void {
-    this.again?.replaceChildren(isShort ? icon(ICONS.replay) : h('span', {}, TEXT.again));
+    this.again?.replaceChildren(isShort ? icon(ICONS.replay) : h('span', {}, this.words.again));
     (this.again ?? this.more).classList.add('end');
   }
 

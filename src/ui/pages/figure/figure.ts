@@ -1,10 +1,10 @@
 /** `figures/figure.js`: shows the first frame of a figure, and loads its player when the reader wants more. */
 
+import { languageNamedIn } from '../../../model/figures/language.ts';
 import { type FigureCommand, type FigurePlayer, type FigureScope, loadScript } from './api.ts';
 import styles from './figure.css?inline';
 import { dropSpareFragments } from './markers.ts';
 import { upgradedControls } from './released.ts';
-import { TEXT } from './text.ts';
 import { FigureView } from './view.ts';
 
 const scope = globalThis as FigureScope;
@@ -25,7 +25,7 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
       if (command.command === 'pause' || command.command === 'part') return;
       view.element.ariaBusy = 'true';
       await loadScript('player', home).catch(() => {
-        view.fail(TEXT.notLoaded);
+        view.fail(view.words.notLoaded);
         dropSpareFragments(host, 0);
       });
       view.element.ariaBusy = null;
@@ -54,8 +54,12 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     { rootMargin: '900px' },
   );
   (room.getRootNode() as ShadowRoot).adoptedStyleSheets = [sheet];
+  const lang = languageNamedIn(data.text);
+  // Without its words the figure stays English. If there is no such language, its engine says so.
+  const words: unknown = lang && loadScript(`../languages/${lang}-figure`, home).catch(() => {});
   const start = (): void => {
     if (!isOpen) return;
+    view.translate(scope.orreryFigureWords?.[lang ?? '']);
     view.followTheme();
     if (data.still) view.showStill({ ...data.still, controls: upgradedControls(data.still.controls) });
     else if (!data.isOnSlide) near.observe(host);
@@ -66,7 +70,10 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     room.replaceChildren(view.element);
     resized.observe(host);
   };
-  const started = turn.then(() => new Promise((resolve) => setTimeout(resolve))).then(start);
+  const started = turn
+    .then(() => words)
+    .then(() => new Promise((resolve) => setTimeout(resolve)))
+    .then(start);
   turn = started.catch(reportError);
   document.fonts.addEventListener('loadingdone', followTheme);
   return {

@@ -2,9 +2,8 @@
 
 import { type FigureControls, isSafeLink, type PartLabels, type ShownPart } from '../../../model/figures/controls.ts';
 import { servesPages } from '../../kit/host-pages.ts';
-import type { FigureCommand } from './api.ts';
+import { type FigureCommand, type FigureWords, pageAt } from './api.ts';
 import { h } from './dom.ts';
-import { TEXT } from './text.ts';
 
 export class PartControls {
   readonly row: HTMLElement;
@@ -13,14 +12,21 @@ export class PartControls {
   value: number | undefined;
   readonly #parts: readonly ShownPart[];
   readonly #labels: PartLabels;
+  readonly #words: FigureWords;
   readonly #home: URL;
   readonly #buttons: readonly HTMLButtonElement[];
   readonly #link = h('a', { hidden: true });
   readonly #transport = h('span', { className: 'transport' });
 
-  constructor({ parts = [], partLabels }: FigureControls, home: URL, obey: (command: FigureCommand) => void) {
+  constructor(
+    { parts = [], partLabels }: FigureControls,
+    words: FigureWords,
+    home: URL,
+    obey: (command: FigureCommand) => void,
+  ) {
     this.#parts = parts;
-    this.#labels = { ...TEXT.parts, ...partLabels };
+    this.#labels = { ...words.parts, ...partLabels };
+    this.#words = words;
     this.#home = home;
     this.#buttons = (['work', 'stop'] as const).map((demo) => {
       const onclick = (): void => {
@@ -55,7 +61,7 @@ export class PartControls {
     if (!leadsSomewhere || part !== this.chosen) return;
     Object.assign(this.#link, {
       hidden: false,
-      href: own ?? new URL(`learn/${part.chapter}.html`, this.#home).href,
+      href: own ?? pageAt(`learn/${part.chapter}.html`, this.#home, this.#words),
       target: own === undefined ? '_blank' : '',
       textContent: own === undefined ? this.#labels.chapter : this.#labels.readOn,
     });

@@ -1,14 +1,18 @@
 /** A figure's switch or slider, with its label. */
 import type { ShownSetting } from '../../../model/figures/controls.ts';
+import type { FigureWords } from './api.ts';
 import { h, prose } from './dom.ts';
-import { TEXT } from './text.ts';
 
 export interface SettingControl {
   readonly element: HTMLElement;
   show(value: number): void;
 }
 
-export function settingControl(setting: ShownSetting, set: (value: number) => void): SettingControl {
+export function settingControl(
+  setting: ShownSetting,
+  words: FigureWords,
+  set: (value: number) => void,
+): SettingControl {
   const { label, from = 0, to = 1, step = 1, unit = '' } = setting;
   const isSwitch = setting.to === undefined;
   const said = h('b', { ariaHidden: 'true' });
@@ -19,7 +23,7 @@ export function settingControl(setting: ShownSetting, set: (value: number) => vo
   const show = (value: number): void => {
     if (isSwitch) input.checked = value === 1;
     else input.valueAsNumber = value;
-    const position = value ? TEXT.on : TEXT.off;
+    const position = value ? words.on : words.off;
     said.textContent = isSwitch ? position : withUnit(value, unit);
     if (!isSwitch) input.ariaValueText = said.textContent;
     fill(input, (value - from) / (to - from));

@@ -3,7 +3,7 @@
 import { type FigureLayout, type FigureSizes, type Measuring, WIDE_FROM } from '../../../model/figures/size.ts';
 import type { Drawing, Still } from '../../../scene/figure/drawing.ts';
 import type { Touch } from '../../../scene/figure/film.ts';
-import type { FigureCommand } from './api.ts';
+import type { FigureCommand, FigureWords } from './api.ts';
 import { Controls } from './controls.ts';
 import { h, present, prose } from './dom.ts';
 import { lookOf, type SiteLook } from './look.ts';
@@ -25,6 +25,7 @@ export class FigureView {
   controls: Controls | undefined;
   parts: PartControls | undefined;
   look: SiteLook | undefined;
+  words: FigureWords = TEXT;
   readonly #home: URL;
   #sizes: FigureSizes;
   readonly #measure: Measuring;
@@ -33,7 +34,7 @@ export class FigureView {
   readonly #touches = new Touches(this.#picture.element, (touch) => this.#touch(touch));
   readonly #scroller = h('div', { className: 'scroller' }, this.#picture.element);
   readonly #caption = h('figcaption', { ariaLive: 'polite' });
-  readonly #note = h('p', { className: 'note', role: 'status' }, TEXT.loading);
+  readonly #note = h('p', { className: 'note', role: 'status' });
   #width = 0;
   #drawing: Drawing | undefined;
   #sentence: string | undefined;
@@ -51,6 +52,13 @@ export class FigureView {
     this.#sizes = measure();
     this.#home = home;
     this.#obey = obey;
+  }
+
+  /** Call it before anything is shown. Without words, the figure is in English. */
+  translate(words: FigureWords = TEXT): void {
+    this.words = words;
+    if (words.tag) this.element.lang = words.tag;
+    this.#note.textContent = words.loading;
   }
 
   /** Says whether the layout has changed. */
@@ -75,8 +83,8 @@ export class FigureView {
   showStill(still: Still): void {
     this.still = still;
     this.#sizes = this.#measure(still);
-    this.controls = new Controls(still.controls, this.#obey);
-    this.parts = still.controls.parts && new PartControls(still.controls, this.#home, this.#obey);
+    this.controls = new Controls(still.controls, this.words, this.#obey);
+    this.parts = still.controls.parts && new PartControls(still.controls, this.words, this.#home, this.#obey);
     this.element.ariaLabel = still.controls.title;
     if (this.#width) this.#arrange();
     this.tell('ready', { title: still.controls.title });
@@ -177,7 +185,7 @@ export class FigureView {
       back,
       next,
       track,
-      hasHint && h('span', { className: 'hint of-film' }, TEXT.touch),
+      hasHint && h('span', { className: 'hint of-film' }, this.words.touch),
       still?.controls.isPlayable && !isCrowded && controls?.clock,
       unlessInOwnRow('control'),
       unlessInOwnRow('button'),

@@ -25,7 +25,7 @@ export function Timeline({ show, hasTrack }: { readonly show: Show; readonly has
   const host = useRef<HTMLDivElement>(null);
   const controls = useMemo(
     () =>
-      new Controls({ title: show.title, canPlay: true }, ({ command }) => {
+      new Controls({ title: show.title, canPlay: true }, TEXT, ({ command }) => {
         if (command === 'toggle') show.setPlaying(!showingStore(session).getState().isPlaying);
         if (command === 'forward') show.next();
         if (command === 'back') show.previous();

@@ -4,9 +4,8 @@ import { toPayload } from '../../../../runs/file/payload.ts';
 import { type Film, frameAt } from '../../../../scene/figure/film.ts';
 import { copyText, saveFile } from '../../../kit/files.ts';
 import { fullPageAt, servesPages } from '../../../kit/host-pages.ts';
-import { type FigureScope, type FileOrder, loadScript } from '../api.ts';
+import { type FigureScope, type FileOrder, loadScript, pageAt } from '../api.ts';
 import { h, icon } from '../dom.ts';
-import { TEXT } from '../text.ts';
 import type { FigureView } from '../view.ts';
 
 type Moment = Pick<FileOrder, 'film' | 'ms'>;
@@ -30,13 +29,8 @@ export class Menu {
   readonly #moment: () => Promise<Moment | undefined>;
   readonly #element = h('div', { popover: 'auto' });
   readonly #status = h('p', { role: 'status' });
-  readonly #list = h('div', { role: 'menu', ariaLabel: TEXT.more });
-  readonly #link = h(
-    'a',
-    { role: 'menuitem', target: '_blank', rel: 'noopener', tabIndex: 0 },
-    icon(ICONS.open),
-    TEXT.open,
-  );
+  readonly #list = h('div', { role: 'menu' });
+  readonly #link = h('a', { role: 'menuitem', target: '_blank', rel: 'noopener', tabIndex: 0 }, icon(ICONS.open));
   #work: AbortController | undefined;
   #hasPages = true;
   #closedAt = Number.NEGATIVE_INFINITY;
@@ -45,6 +39,8 @@ export class Menu {
     this.#view = view;
     this.#home = home;
     this.#moment = moment;
+    this.#list.ariaLabel = view.words.more;
+    this.#link.append(view.words.open);
     this.#element.append(this.#list, this.#status);
     this.#element.addEventListener('beforetoggle', (event) => {
       const isOpen = (event as ToggleEvent).newState === 'open';
@@ -84,9 +80,9 @@ export class Menu {
     const movies = canPlay || this.#view.controls?.again?.ariaDisabled === 'false' ? (['video', 'gif'] as const) : [];
     this.#status.replaceChildren();
     this.#list.replaceChildren(
-      this.#item('copy', TEXT.copySvg, () => this.#copy()),
+      this.#item('copy', this.#view.words.copySvg, () => this.#copy()),
       ...(['svg', 'png', ...movies] as const).map((format) =>
-        this.#item(format, TEXT[format], () => this.#save(format)),
+        this.#item(format, this.#view.words[format], () => this.#save(format)),
       ),
       h('hr'),
       this.#link,
@@ -115,7 +111,8 @@ export class Menu {
       try {
         await choose();
       } catch (error) {
-        if ((error as Error).name !== 'AbortError') this.#status.replaceChildren((error as Error).message);
+        const { name, message } = error as Error;
+        if (name !== 'AbortError') this.#status.replaceChildren(this.#view.words.errors?.[message] ?? message);
       }
     };
     return h('button', { type: 'button', role: 'menuitem', onclick }, icon(ICONS[sign]), h('span', {}, label));
@@ -124,8 +121,9 @@ export class Menu {
   async #point(): Promise<void> {
     try {
       const moment = await this.#moment();
+      const page = pageAt('index.html', this.#home, this.#view.words);
       if (moment)
-        this.#link.href = await addressOf(moment.film, moment.ms, this.#view.still?.controls.title ?? '', this.#home);
+        this.#link.href = await addressOf(moment.film, moment.ms, this.#view.still?.controls.title ?? '', page);
     } catch (error) {
       this.#status.replaceChildren((error as Error).message);
     }
@@ -145,13 +143,13 @@ export class Menu {
     const { signal } = this.#work;
     const [moment] = await Promise.all([this.#moment(), loadScript('export', this.#home)]);
     const make = (globalThis as FigureScope).orreryFigureFiles;
-    if (moment === undefined || make === undefined) throw new Error(TEXT.notLoaded);
+    if (moment === undefined || make === undefined) throw new Error(this.#view.words.notLoaded);
     return make({
       ...moment,
       format,
       title: this.#view.still?.controls.title ?? '',
       setting: this.#view.controls?.settings.map(({ element }) => element.textContent.trim()).join(', ') || undefined,
-      look: this.#view.look,
+      look: { ...this.#view.look, lang: this.#view.words.code ?? 'en' },
       signal,
       onProgress,
     });
@@ -162,16 +160,16 @@ export class Menu {
     const file = this.#file('svg');
     try {
       await copyText(file.then((made) => made.text()));
-      this.#status.replaceChildren(TEXT.copied);
+      this.#status.replaceChildren(this.#view.words.copied);
     } catch {
       saveFile((await file).name, await file);
     }
   }
 
   async #save(format: FileOrder['format']): Promise<void> {
-    const progress = h('progress', { ariaLabel: TEXT[format] });
+    const progress = h('progress', { ariaLabel: this.#view.words[format] });
     if (format === 'video' || format === 'gif') {
-      const cancel = this.#item('cancel', TEXT.cancel, () => this.close());
+      const cancel = this.#item('cancel', this.#view.words.cancel, () => this.close());
       this.#list.replaceChildren(cancel);
       this.#status.replaceChildren(progress);
       cancel.focus();
@@ -185,7 +183,7 @@ export class Menu {
 }
 
 /** The full page, with the figure's whole cluster at the same moment. */
-async function addressOf(film: Film, ms: number, name: string, home: URL): Promise<string> {
+async function addressOf(film: Film, ms: number, name: string, page: string): Promise<string> {
   const { position: until } = frameAt(film, ms);
   const inputs = film.run.inputs.filter(({ at }) => at < until.at);
   const run = {
@@ -199,5 +197,5 @@ async function addressOf(film: Film, ms: number, name: string, home: URL): Promi
     until,
     choices: {},
   };
-  return new URL(`index.html#run=${await toPayload(JSON.stringify(run), 'run')}`, home).href;
+  return `${page}#run=${await toPayload(JSON.stringify(run), 'run')}`;
 }

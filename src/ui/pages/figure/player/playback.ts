@@ -14,7 +14,6 @@ import { type Film, type FilmFrame, frameAt, frameIndexAt, sceneAt } from '../..
 import type { Move } from '../../../../scene/figure/live.ts';
 import { slideSteps } from '../../../../scene/figure/slide-steps.ts';
 import type { FigureCommand, FigureData, FigurePlayer } from '../api.ts';
-import { TEXT } from '../text.ts';
 import type { FigureView } from '../view.ts';
 import { LiveFilm, type LiveSource } from './live-film.ts';
 import { Menu } from './menu.ts';
@@ -217,7 +216,7 @@ export class Playback implements FigurePlayer, Stepped {
           ...this.#options,
           order,
         } as const;
-        const tick = ask(job, () => !this.#isClosed && this.#live === live);
+        const tick = this.#ask(job, () => !this.#isClosed && this.#live === live);
         return order.move || !live?.latest ? this.#whileBusy(tick) : tick;
       },
       arrived: () => {
@@ -267,10 +266,11 @@ export class Playback implements FigurePlayer, Stepped {
     };
   }
 
+  readonly #ask: typeof ask = (job, isWanted) => ask({ ...job, lang: this.#view.words.code }, isWanted);
+
   #whileBusy<Result>(work: Promise<Result>): Promise<Result> {
-    const { element } = this.#view;
-    showBusy(element, ++this.#busy > 0);
-    return work.finally(() => showBusy(element, --this.#busy > 0));
+    showBusy(this.#view, ++this.#busy > 0);
+    return work.finally(() => showBusy(this.#view, --this.#busy > 0));
   }
 
   #fail(error: unknown): void {
@@ -280,7 +280,7 @@ export class Playback implements FigurePlayer, Stepped {
     // The message covers the other controls, so this one is the way to try again.
     if (this.#view.controls?.again) this.#view.controls.again.ariaDisabled = 'false';
     this.#view.fail(
-      `${TEXT.wrong}\n${(error as Error).message}`,
+      `${this.#view.words.wrong}\n${(error as Error).message}`,
       error instanceof FigureMistakes ? error.mistakes : undefined,
     );
   }
@@ -289,8 +289,10 @@ export class Playback implements FigurePlayer, Stepped {
   #open(): Promise<Files | undefined> {
     const { text, base } = this.#data;
     const open = async (): Promise<Files | undefined> => {
-      const files = this.#data.files ?? (await fetchFiles((await ask({ want: 'files', text })) ?? [], base));
-      const still = this.#view.still ? undefined : await ask({ want: 'still', text, files }, () => !this.#isClosed);
+      const files = this.#data.files ?? (await fetchFiles((await this.#ask({ want: 'files', text })) ?? [], base));
+      const still = this.#view.still
+        ? undefined
+        : await this.#ask({ want: 'still', text, files }, () => !this.#isClosed);
       if (still !== undefined) this.#view.showStill(still);
       return files;
     };
@@ -300,7 +302,7 @@ export class Playback implements FigurePlayer, Stepped {
 
   async #check(): Promise<void> {
     if (!this.#data.isChecked) return;
-    const outcome = await ask(
+    const outcome = await this.#ask(
       { want: 'check', text: this.#data.text, files: await this.#open() },
       () => !this.#isClosed,
     );
@@ -315,7 +317,7 @@ export class Playback implements FigurePlayer, Stepped {
     if (this.#recording?.key !== key) {
       const isWanted = (): boolean => !this.#isClosed && this.#recording?.key === key;
       const film = recordedFilm(this.#data, options, this.#home).then(
-        (recorded) => recorded ?? ask({ want: 'film', text: this.#data.text, files, ...options }, isWanted),
+        (recorded) => recorded ?? this.#ask({ want: 'film', text: this.#data.text, files, ...options }, isWanted),
       );
       this.#recording = { key, film };
     }

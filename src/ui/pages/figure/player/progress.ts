@@ -2,7 +2,7 @@
 import type { Tick } from '../../../../scene/figure/live.ts';
 import { type Controls, ICONS, named, showShare } from '../controls.ts';
 import { h, icon } from '../dom.ts';
-import { TEXT } from '../text.ts';
+import type { FigureView } from '../view.ts';
 
 const SIGNS = { ...ICONS, pause: 'M4 3h2v10H4zm6 0h2v10h-2z' };
 
@@ -19,23 +19,23 @@ interface Progress {
 }
 
 /** While a run is computed, the outdated picture fades, and a sign on it says why. */
-export function showBusy(figure: HTMLElement, isBusy: boolean): void {
+export function showBusy({ element: figure, words }: FigureView, isBusy: boolean): void {
   figure.ariaBusy = `${isBusy}`;
   const shown = figure.querySelector('.busy');
   if (!isBusy) shown?.remove();
   if (!isBusy || shown) return;
-  const sign = h('p', { className: 'note busy' }, TEXT.simulating);
+  const sign = h('p', { className: 'note busy' }, words.simulating);
   figure.append(sign);
   sign.animate({ opacity: [0, 1] }, { delay: 400, duration: 200, fill: 'backwards' });
 }
 
 export function showProgress(controls: Controls | undefined, { state, share, moves, isDone }: Progress): void {
   if (controls === undefined) return;
-  const { play, track, again, task, done } = controls;
-  if (play && play.title !== TEXT[state]) {
+  const { play, track, again, task, done, words } = controls;
+  if (play && play.title !== words[state]) {
     const sign = icon(SIGNS[state]);
     if (state === 'replay') sign.style.fill = 'none';
-    named(play, TEXT[state]).replaceChildren(sign);
+    named(play, words[state]).replaceChildren(sign);
   }
   const now = performance.now();
   if (track && (state !== 'pause' || now - (movedAt.get(track) ?? 0) >= THUMB_EVERY_MS)) {
@@ -44,12 +44,12 @@ export function showProgress(controls: Controls | undefined, { state, share, mov
   }
   if (again) again.ariaDisabled = `${moves === 0}`;
   task?.classList.toggle('done', isDone);
-  if (isDone !== (done.textContent !== '')) done.textContent = isDone ? TEXT.done : '';
+  if (isDone !== (done.textContent !== '')) done.textContent = isDone ? words.done : '';
 }
 
 /** Shows the cluster's time, unless the picture does. */
-export function showClock({ clock }: Controls, { elapsedMs, frame }: Tick): void {
+export function showClock({ clock, words }: Controls, { elapsedMs, frame }: Tick): void {
   clock.hidden = frame.scene.boxes.some(({ id }) => id === 'clock');
   const seconds = Math.floor(elapsedMs / 1000);
-  clock.textContent = `${TEXT.clock} ${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
+  clock.textContent = `${words.clock} ${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
 }
