@@ -17,3 +17,9 @@ it('stands still while a drawing shrinks or grows a little, and grows only where
   expect(cropOf(sheetWith(rect(100, 100, 730, 305)), first)).toEqual(first);
   expect(cropOf(sheetWith(rect(100, 100, 700, 400)), first)).toEqual({ ...first, height: 420 });
 });
+
+it('is not set by a picture that still waits for its data', () => {
+  const area = rect(100, 100, 700, 300);
+  const waiting = cropOf(new Sheet({} as ClusterState, {}, false), undefined);
+  expect(cropOf(sheetWith(area), waiting)).toEqual(cropOf(sheetWith(area), undefined));
+});

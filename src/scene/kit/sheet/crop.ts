@@ -11,13 +11,13 @@ const LEAST_SHARE = { across: 0.75, down: 0.5 };
 
 type Span = readonly [from: number, to: number];
 
-/** The crop only ever grows, so the picture stands still while things come and go within it. */
-export function cropOf(sheet: Sheet, known: Crop | undefined): Crop {
+/** The crop only ever grows, so the picture stands still while things come and go within it. An empty sheet sets none. */
+export function cropOf(sheet: Sheet, known: Crop | undefined): Crop | undefined {
   const { isNarrow, boxes, width, height } = sheet;
   const stops = boxes.flatMap(({ action }) => (action?.do === 'drag' ? action.stops.map((at) => around(at, 44)) : []));
   const areas: readonly Rect[] = [...boxes, ...stops];
   const before = known?.isNarrow === isNarrow ? known : undefined;
-  if (areas.length === 0) return before ?? { ...rect(0, 0, width, height), isNarrow };
+  if (areas.length === 0) return before;
   const across: Span = [Math.min(...areas.map(({ x }) => x)), Math.max(...areas.map(right))];
   const down: Span = [Math.min(...areas.map(({ y }) => y)), Math.max(...areas.map(bottom))];
   // A phone is no wider than the narrow sheet needs, so nothing would be gained there.
