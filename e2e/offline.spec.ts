@@ -110,7 +110,7 @@ test('presenting fetches the whole copy in the reader’s language', { tag: '@lo
 test('installing the page during the first visit fetches the whole copy', { tag: '@long' }, async ({ page }) => {
   const { host } = await deployedSite();
   await page.goto(host.url);
-  await expect(page.getByRole('heading').first()).toBeVisible();
+  await expect(page.getByRole('heading', { name: say('visit.steps.start.title') })).toBeVisible();
   expect(await keptFiles(page)).toEqual([]);
   await page.evaluate(() => dispatchEvent(new Event('appinstalled')));
   await expect(page.getByText(say('offline.ready'))).toBeVisible(INSTALLS);
