@@ -12,6 +12,7 @@ import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { mapAt } from './index.ts';
+import { TEXT } from './text.ts';
 
 function running(): Watched {
   const watched = watch(createCluster({ seed: 1 }));
@@ -85,4 +86,18 @@ it('a CronJob names what it will call until a run has a line there', () => {
   watched.cluster.advance(30_000);
   const scene = look(watched);
   expect([named(scene, 'coming-calls/').length, named(scene, 'call/CronJob/').length]).toEqual([0, 1]);
+});
+
+it('a pod that cannot resolve a name is marked until that name resolves, whatever else it reaches', () => {
+  const watched = running();
+  const { cluster } = watched;
+  cluster.run('kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity');
+  cluster.advance(30_000);
+  cluster.ask({ to: 'http://stock', from: 'Pod/default/client', perSecond: 2 });
+  cluster.ask({ name: 'others', to: 'http://api', from: 'Pod/default/client', perSecond: 4 });
+  cluster.advance(3_300);
+  expect(textOf(look(watched).boxes)).toContain(TEXT.causes['no-name']);
+  cluster.run('kubectl expose deployment web --name=stock --port=80');
+  cluster.advance(3_000);
+  expect(textOf(look(watched).boxes)).not.toContain(TEXT.causes['no-name']);
 });

@@ -17,11 +17,15 @@ const SHOWN_MS = 6_000;
 export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<string, string> {
   const { state } = sheet;
   const failures = new Map<string, string>();
+  /** A sender's own failure ends with its next request to the same place. One to another place says nothing about it. */
+  const unreached = new Map<string, string>();
   for (const request of requests) {
     if (state.now - request.sentAt > SHOWN_MS) continue;
     const { pod, sender, failure, end } = request;
     const service = serviceOf(sheet, request);
+    const destination = `${request.host}:${request.port}`;
     for (const key of [pod, service]) failures.delete(key ?? '');
+    if (unreached.get(sender) === destination) failures.delete(sender);
     // A failed call is marked where it has failed, and not at each of its callers.
     if (end === 'answered' || failure?.because === 'call-failed' || hasLeftRules(state, request)) continue;
     const isAtSender =
@@ -30,7 +34,10 @@ export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<
       (failure?.because === 'policy' && failure.direction === 'Egress');
     const existing = isAtPod(state, request) ? pod : service;
     const place = isAtSender ? sender : failure?.because === 'no-backend' ? `Service/${failure.service}` : existing;
-    if (place !== undefined) failures.set(place, causeOf(state, request));
+    if (place === undefined) continue;
+    failures.set(place, causeOf(state, request));
+    if (isAtSender) unreached.set(sender, destination);
+    else unreached.delete(place);
   }
   return failures;
 }
