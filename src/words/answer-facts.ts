@@ -218,6 +218,7 @@ export interface AnswerFacts {
   // Services.
   /** `left` and `joined` count the pods that ran both before and after. */
   'endpoints-changed': { service: string; from: number; to: number; left: number; joined: number };
+  'services-ready': { count: number };
   'endpoints-unmanaged': { service: string };
   'endpoints-stale': { service: string; count: number };
   'rules-stale': Nodes & { service: string; leadsToGone: boolean; without?: Lacking };

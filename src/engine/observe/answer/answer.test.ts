@@ -25,6 +25,7 @@ const QUICK = [
   'the kubelet stops for a while',
   'a second drain times out',
   'a name is unique',
+  'several Services are made, and one selects nothing',
   'a binding is deleted',
   'one of two bindings is deleted',
   'the users’ entry node is off for a while',

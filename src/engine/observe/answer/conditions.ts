@@ -267,6 +267,7 @@ const CONDITIONS: { readonly [Say in keyof AnswerFacts]: Condition<AnswerFacts[S
     holds: ({ to, left, joined }, { look, objects: [key = ''] }) =>
       (to > 0 && left + joined > 0) || (look.objects.has(key) && endpointsOf(look, key).length === to),
   },
+  'services-ready': { holds: (_, { look, objects }) => objects.every((key) => endpointsOf(look, key).length > 0) },
   'endpoints-unmanaged': { holds: (_, check) => objectsOf<Service>(check).every((one) => one && !one.spec?.selector) },
   'endpoints-stale': OBSERVED,
   'rules-stale': OBSERVED,

@@ -34,11 +34,29 @@ const ownServicesIn = (look: Look): Service[] =>
   look.list<Service>('Service').filter((one) => !isSystemKey(keyIn(one)));
 
 export function clausesOfServices(phase: Phase): Clause[] {
-  return ownServicesIn(phase.to).flatMap((service) => [
+  const clauses = ownServicesIn(phase.to).flatMap((service) => [
     ...endpointsChangeOf(phase, service),
     ...addressOf(phase, service),
     ...selectorLossOf(phase, service),
   ]);
+  return withNewServicesJoined(phase, clauses);
+}
+
+/** An app brings many Services, and a clause for each that works would leave no room for one that does not. */
+function withNewServicesJoined({ from }: Phase, clauses: Clause[]): Clause[] {
+  const working = clauses.filter(
+    ({ fact, objects: [key = ''] }) => fact.say === 'endpoints-changed' && fact.to > 0 && !from.objects.has(key),
+  );
+  const [first] = working;
+  if (first === undefined || working.length === 1) return clauses;
+  const joined: Clause = {
+    fact: { say: 'services-ready', count: working.length },
+    weight: first.weight,
+    at: Math.max(...working.map(({ at }) => at)),
+    objects: working.flatMap(({ objects }) => objects),
+    messages: working.flatMap(({ messages }) => messages),
+  };
+  return [joined, ...clauses.filter((one) => !working.includes(one))];
 }
 
 function selectorLossOf(phase: Phase, service: Service): Clause[] {

@@ -734,6 +734,14 @@ const ROWS: readonly Row[] = [
     [POWER_OFF, 'sleep 420'],
   ],
   [
+    'several Services are made, and one selects nothing',
+    'web',
+    [
+      'for name in a b c; do kubectl expose deployment web --name=$name --port=80; done; kubectl create service clusterip lost --tcp=80',
+    ],
+    [/3 new Services have ready endpoints\./, /Service lost has no ready endpoints/],
+  ],
+  [
     'a Service is made again',
     'web',
     ['kubectl delete service web', 'kubectl expose deployment web --port=80'],
