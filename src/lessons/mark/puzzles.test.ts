@@ -45,6 +45,15 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
     ],
   ],
   [
+    'basics/deployments',
+    20,
+    [
+      ['still sell teapots', RESTART],
+      [SOLVED, RESTART, edit('shop.yaml', 's/Teapots/Mugs/')],
+    ],
+    'Change them all',
+  ],
+  [
     'basics/configmaps',
     15,
     [

@@ -204,6 +204,10 @@ stops:
           - holds: { endpoints: shop }
             broken: For a while, no pod was ready, and customers found the door locked.
         hints:
+          - when:
+              - { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
+              - { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: Teapots on sale } }
+            text: The pods are new, but they still sell teapots. Each one gets its sign from the template.
           - text: Write a new greeting in the last line, and press Apply.
         solution:
           - write:
