@@ -8,7 +8,7 @@ import { isMainThread } from 'node:worker_threads';
 import { meteredQuickJS, QUICKJS } from './quickjs.mjs';
 
 const SOURCE = new URL('../../src/', import.meta.url).href;
-const CACHE = fileURLToPath(new URL('../node_modules/.cache/load-source/', import.meta.url));
+const CACHE = fileURLToPath(new URL('../../node_modules/.cache/load-source/', import.meta.url));
 /** What a script depends on besides its source. `npm ci` empties the cache when the compiler changes. */
 const SETTINGS = ['load-source.mjs', 'quick-spreads.mjs', '../../tsconfig.base.json'].map((file) =>
   readFileSync(new URL(file, import.meta.url)),

@@ -1,6 +1,7 @@
 // @module-tag slow
 
 /** The folders of src/ are layers, and so are the pages: see ARCHITECTURE.md. */
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { isForTests, isIn, isTest, readSource, sourceFiles, targetsOf } from './test-imports.ts';
 
@@ -72,4 +73,9 @@ describe('imports between the layers', () => {
   ])('%s may not import %s', (file, target, reason) => {
     expect(whyWrong(file, target)).toContain(reason);
   });
+});
+
+it('scripts/ has one folder for each job, and no loose file', () => {
+  const entries = readdirSync('scripts').filter((name) => !name.startsWith('.'));
+  expect(entries.sort()).toEqual(['bench', 'build', 'generate', 'manual', 'run', 'test', 'texts']);
 });
