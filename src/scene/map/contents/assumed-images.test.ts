@@ -11,7 +11,7 @@ const deploymentOf = (name: string, image: string): string => `{apiVersion: apps
   metadata: {name: ${name}}, spec: {selector: {matchLabels: {app: ${name}}},
   template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: main, image: "${image}"}]}}}}`;
 
-it('marks a mistyped image in free play, but neither a described one nor those of a whole app', () => {
+it('marks each assumed image in free play, but not a described one', () => {
   const watched = watch(createCluster({ seed: 1, workers: 2 }));
   const markedAfter = (images: Record<string, string>, isFreePlay = true): string[] => {
     for (const [name, image] of Object.entries(images)) watched.cluster.apply(deploymentOf(name, image));
@@ -30,5 +30,7 @@ it('marks a mistyped image in free play, but neither a described one nor those o
   const images = { typo: 'orery/shop:1.0', shop: 'orrery/shop:1.0', own: 'my/own:1' };
   expect(markedAfter(images)).toEqual(['Deployment/default/typo']);
   expect(markedAfter({}, false)).toEqual([]);
-  expect(markedAfter({ cart: 'acme/cart:1', search: 'acme/search:1' })).toEqual([]);
+  expect(markedAfter({ cart: 'acme/cart:1', search: 'acme/search:1' }).sort()).toEqual(
+    ['cart', 'search', 'typo'].map((name) => `Deployment/default/${name}`),
+  );
 });

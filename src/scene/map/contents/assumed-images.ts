@@ -10,19 +10,18 @@ import { TEXT } from '../text.ts';
 import type { Note } from './notes.ts';
 import type { Row } from './rows.ts';
 
-/** More rows with unknown images are somebody's real app, and no typo. */
-const MOST_ROWS = 2;
+/** A real app has unknown images in most rows, so there the note is always short. */
+const MOST_ROWS_IN_FULL = 2;
 const MOST_PODS_EXAMINED = 10;
 
 export function assumedImageNotesOf({ state, focus }: Sheet, rows: readonly Row[]): Map<Row, Note> {
-  const marked = new Map<Row, Note>();
-  for (const row of includes(focus, 'smallPrint') ? rows : []) {
-    if (row.isSystem || row.type === 'band') continue;
-    if (row.pods.slice(-MOST_PODS_EXAMINED).some((pod) => hasAssumedImage(state, pod)))
-      marked.set(row, { words: TEXT.row.assumedImage, short: TEXT.row.assumedImageShort, colour: SOFT });
-    if (marked.size > MOST_ROWS) return new Map();
-  }
-  return marked;
+  const marked = (includes(focus, 'smallPrint') ? rows : []).filter(
+    ({ isSystem, type, pods }) =>
+      !isSystem && type !== 'band' && pods.slice(-MOST_PODS_EXAMINED).some((pod) => hasAssumedImage(state, pod)),
+  );
+  const short = TEXT.row.assumedImageShort;
+  const words = marked.length > MOST_ROWS_IN_FULL ? short : TEXT.row.assumedImage;
+  return new Map(marked.map((row) => [row, { words, short, colour: SOFT }]));
 }
 
 /** Whoever has described an image knows that it is not a real one. */
