@@ -1,6 +1,6 @@
 // @module-tag slow
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { copySite } from './copy.ts';
 import { folderWith } from './test-command.ts';
@@ -78,4 +78,15 @@ it('a whole copy becomes lean and whole again, and a lean one tells its pages an
   expect(copySite(at('orrery'), undefined, built)).toBeUndefined();
   expect(copied(at('orrery'))).toEqual([...ALL].sort());
   expect(read('learn/etcd.html')).toBe('<head></head>');
+});
+
+it('the pages of a lean copy link only to what it has', () => {
+  const alternate = (href) => `<link rel="alternate" hreflang="x" href="${href}"/>`;
+  const kept = `${alternate('etcd.html')}${alternate('de/etcd.html')}<a href="https://example.org/manual/">Other</a>`;
+  const dead = `${alternate('zh/etcd.html')}<a href="../manual/index.html">Manual</a>`;
+  const built = builtSite();
+  writeFileSync(`${built}/learn/etcd.html`, kept + dead);
+  const at = folderWith({ 'page.md': '[etcd](/orrery/learn/de/etcd.html)' });
+  copySite(at('orrery'), at('.'), built);
+  expect(readFileSync(at('orrery/learn/etcd.html'), 'utf8')).toBe(kept);
 });

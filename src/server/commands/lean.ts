@@ -1,5 +1,6 @@
 /** What a lean copy of Orrery leaves out: whatever the pages of the site neither load nor link to. */
 
+import { posix } from 'node:path';
 import { languageOfFile } from '../../loading/translated-files.ts';
 import { RECORDINGS_FOLDER } from '../../model/figures/recordings.ts';
 import { LANGUAGES } from '../../words/languages.ts';
@@ -25,6 +26,8 @@ const PARTS: Readonly<Record<string, Part>> = {
 };
 
 const MANUAL_FILES = new RegExp(`^manual/|^figures/(index\\.html|gallery\\.css|playground\\.js|${RECORDINGS_FOLDER}/)`);
+/** The entries of a static page's menu, and the tags that name its translations. */
+const LINKS = /<(?:a|link rel="alternate"[^>]*) href="([^"]*)"(?:\/>|>[^<]*<\/a>)/g;
 const TRANSLATIONS = Object.keys(LANGUAGES).filter((code) => code !== 'en');
 
 /** An element that is no figure: it names a scenario, a lesson or a run, has a lesson inside, or has nothing. */
@@ -74,6 +77,12 @@ export class LeanCopy {
         JSON.stringify((JSON.parse(list) as string[]).filter((file) => this.has(file))),
       );
     if (!path.endsWith('.html') || path === 'orrery.html') return bytes;
-    return String(bytes).replace('</head>', `<meta name="${LACKS_META}" content="${[...this.#lacking].join(' ')}">$&`);
+    return String(bytes)
+      .replace(LINKS, (link, address: string) => (this.#leadsNowhere(path, address) ? '' : link))
+      .replace('</head>', `<meta name="${LACKS_META}" content="${[...this.#lacking].join(' ')}">$&`);
+  }
+
+  #leadsNowhere(page: string, address: string): boolean {
+    return !/^\w+:/.test(address) && !this.has(posix.join(posix.dirname(page), address));
   }
 }
