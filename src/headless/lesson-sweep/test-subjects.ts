@@ -14,6 +14,7 @@ import { topOwnerOf } from '../../model/objects/top-owner.ts';
 import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { leavesOf } from '../../model/steps/conditions.ts';
 import { filled } from '../../model/steps/steps.ts';
+import { mainUsers } from '../../model/traffic/requests.ts';
 import { isLessonMap } from '../../model/view-addresses.ts';
 import type { Box, Mark } from '../../scene/kit/scene.ts';
 import { OF_THE_CLUSTER } from '../../scene/map/lesson/parts.ts';
@@ -59,6 +60,11 @@ export class SubjectCheck implements Observer {
     const view = filled(viewAt(lesson, index), names);
     // These have a chart or a list of tasks of their own.
     if (view === undefined || !hasPicture(stop) || (stop.control ?? stop.outage ?? stop.exam)) return {};
+    if (stop.question && isAboutToRecover(this.#watched))
+      this.flaws.push([
+        `stops[${index}].prepare`,
+        'The question stops the clock while requests still fail for a moment.',
+      ]);
     const narrow = narrowingAt(lesson, index, entry);
     const usedIn = usedAt(lesson, index, entry);
     const focus = {
@@ -105,6 +111,14 @@ export class SubjectCheck implements Observer {
       },
     };
   }
+}
+
+function isAboutToRecover({ cluster }: WatchedCluster): boolean {
+  const servedIn = (one: typeof cluster): number => mainUsers(one.users())?.served?.percent ?? 100;
+  if (servedIn(cluster) === 100) return false;
+  const later = cluster.fork();
+  later.advance(FOLLOWS_WITHIN_MS);
+  return servedIn(later) === 100;
 }
 
 interface Shown {

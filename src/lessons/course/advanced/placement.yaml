@@ -112,6 +112,7 @@ stops:
     view: idea/placement/Deployment/default/shop
     shop: true
     speed: 2
+    prepare: [sleep 12]
     assumes: { intro: [kind-worker3, nodes], say: [shop, requests] }
     intro: The database team wants the fast node for itself. A taint is a "keep out" sign on a node.
     question:

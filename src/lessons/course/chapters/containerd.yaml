@@ -108,6 +108,7 @@ stops:
     prepare:
       - kubectl set image deployment/shop shop=orrery/shop:1.1
       - wait: { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+      - sleep 12
     let:
       pod: { pods: app=shop, take: metadata.name }
     intro: The working version is back. Suppose that it keeps the orders in a file inside its container.

@@ -118,7 +118,7 @@ stops:
     assumes: { intro: [2, nodes, placement, requests], say: [nodes, placement, requests] }
     intro: The other pods reserve a lot, but they really use almost nothing. Both nodes are nearly idle.
     question:
-      ask: Two idle nodes have 0.9 and 1.5 CPUs that are not reserved. What happens to a pod that requests 2?
+      ask: Without the shop's pod, two idle nodes have 0.9 and 1.5 CPUs that are not reserved. What happens to a pod that requests 2?
       answers:
         - text: It runs on the idle CPUs
           misconception: actual-usage

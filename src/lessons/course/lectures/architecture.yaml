@@ -1,7 +1,7 @@
 lesson: 2
 title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
-description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop first restores the healthy shop, so any of them can be dropped or moved.
+description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every slide first restores the healthy shop, so any of them can be dropped or moved.
 minutes: 90
 revision: 4
 independentStops: true
