@@ -154,7 +154,7 @@ test('the upper bar fits any window in the longest language', { tag: '@long' }, 
   await page.goto('index.html?shop&paused&lang=es');
   await expect(page.locator('[data-part^="Pod/default/"]').first()).toBeVisible();
   const overflow = (): Promise<number> => upperBar(page).evaluate((bar) => bar.scrollWidth - bar.clientWidth);
-  for (const width of [1200, 1000, 760, 360]) {
+  for (const width of [1200, 1000, 760, 390, 360, 320]) {
     await page.setViewportSize({ width, height: 720 });
     await expect.poll(overflow, { message: `${width} px` }).toBe(0);
   }

@@ -5,7 +5,7 @@ import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
 import { prompt } from './keys.ts';
 import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
 import { cutText, overlappingText } from './text-size.ts';
-import { pattern, say } from './words.ts';
+import { say } from './words.ts';
 
 const FIRST_STOP = translated(stopAt(builtIn('kubectl'), 1).name, 'de');
 
@@ -14,8 +14,7 @@ const applying = (language: string): string =>
 
 test('the chosen language tells the story, and is remembered by Learn', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: say('app.product') }).click();
-  await page.getByRole('menuitemradio', { name: pattern`Deutsch.*${say('site.machineTranslated')}` }).click();
+  await page.getByRole('combobox', { name: say('site.language') }).selectOption('de');
   await page.getByRole('button', { name: say('free-play.deploy', {}, 'de') }).click();
   // The story goes on by itself, but its first step stays in the list of steps.
   await skipToResult(page, 'de');

@@ -42,7 +42,8 @@ test('a figure with a lean copy plays, exports and opens in Orrery, which offers
     await expect(object(orrery, 'Pod', 'extra').first()).toBeVisible(SLOW);
     await button(upperBar(orrery), say('site.product')).click();
     await expect(menuItem(orrery, say('site.pages.learn'))).toBeVisible();
-    await expect(orrery.getByRole('menu')).not.toContainText(new RegExp(`${say('site.pages.manual')}|Deutsch`));
+    await expect(orrery.getByRole('menu')).not.toContainText(say('site.pages.manual'));
+    await expect(upperBar(orrery).getByRole('option')).toHaveText(['EN']);
     await menuItem(orrery, say('site.keepOffline')).click();
     await expect(orrery.getByText(say('offline.ready'))).toBeVisible(SLOW);
     await orrery.goto(`${host.url}orrery/learn/first-pod.html#1`);

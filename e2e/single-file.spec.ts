@@ -1,7 +1,6 @@
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
-import { LANGUAGES } from '../src/words/languages.ts';
 import { chooseInMainMenu, chooseInShareMenu } from './acts.ts';
 import { asReturning, kept, typeLine } from './free-play.ts';
 import { apiServer, button, readyPod } from './locators.ts';
@@ -26,9 +25,9 @@ function alone(): string {
   return pathToFileURL(`${folder}/Orrery ü.html`).href;
 }
 
-async function choose(page: Page, name: string, role: 'menuitem' | 'menuitemradio' = 'menuitem'): Promise<void> {
+async function choose(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: say('app.product') }).click();
-  await page.getByRole(role, { name }).click();
+  await page.getByRole('menuitem', { name }).click();
 }
 
 test('the full page works from a file: the terminal, a reload, a link and another language', { tag: '@long' }, async ({
@@ -50,7 +49,7 @@ test('the full page works from a file: the terminal, a reload, a link and anothe
   await page.goto(link);
   await expect(pod).toBeVisible();
 
-  await choose(page, LANGUAGES.de, 'menuitemradio');
+  await page.getByRole('combobox', { name: say('site.language') }).selectOption('de');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(
     button(page, pattern`^${say('scene.named', { kind: 'Pod', name: 'typed', namespace: 'default' }, 'de')}`).first(),

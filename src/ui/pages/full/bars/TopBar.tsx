@@ -9,6 +9,7 @@ import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
 import { Icon } from '../../../kit/icons.tsx';
+import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { Logo } from '../../../kit/Logo.tsx';
 import { MenuButton } from '../../../kit/Menu.tsx';
 import { offerOf } from '../../../kit/offer.ts';
@@ -77,6 +78,7 @@ export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
       ) : (
         <Tools showsGuide={showsGuide} />
       )}
+      <LanguageSwitch />
     </header>
   );
 }

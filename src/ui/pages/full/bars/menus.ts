@@ -2,12 +2,8 @@
 
 import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
-import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
-import { LANGUAGES } from '../../../../words/languages.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
 import { actionItems, runAction } from '../../../features/actions/actions.ts';
-import { explainTranslation } from '../../../kit/LanguageSwitch.tsx';
-import { chooseLanguage } from '../../../kit/language.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { siteHas } from '../../../kit/site-parts.ts';
 import { PHONE } from '../../../kit/use-media.ts';
@@ -45,16 +41,6 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     checked: option === theme,
     run: () => preferences.setState({ theme: option }),
   }));
-  const languages = Object.entries(LANGUAGES)
-    .filter(([code]) => siteHas(code))
-    .map(([code, label]) => ({
-      id: code,
-      label,
-      hint: code === 'en' ? undefined : SITE.machineTranslated,
-      checked: code === PAGE_TRANSLATION.code,
-      run: () => chooseLanguage(code),
-    }));
-  const about = { id: 'translation', label: SITE.aboutTranslation, run: explainTranslation };
   const credit = { id: 'credit', label: TEXT.menu.credit, run: () => void open('https://reactflow.dev/') };
   return [
     ...under(SITE.menu, pageItems(session)),
@@ -63,7 +49,6 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
     ...under(TEXT.menu.lessons, actions(['make-lesson', 'open-lesson'])),
     ...under(TEXT.menu.page, [...actions(['keys', 'offline', 'report'], ['present']), credit]),
     ...under(TEXT.theme, themes),
-    ...under(SITE.language, PAGE_TRANSLATION.code === 'en' ? languages : [...languages, about]),
   ];
 }
 
