@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { outputPhrasesOf } from '../scripts/texts/catalogues.ts';
+import { FRAME_TRANSLATIONS } from '../src/ui/pages/embed/poster/translated-words.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
 import { prompt } from './keys.ts';
@@ -30,9 +31,11 @@ test('the chosen language tells the story, and is remembered by Learn', { tag: '
   await expect(page.getByRole('status').last()).toContainText(say('tasks.count', { done: 0, all: 2 }, 'de'));
 });
 
-test('an embed speaks its language before Play', async ({ page }) => {
+test('an embed speaks its language before Play, and has its title in it afterwards', async ({ page }) => {
   await page.goto('embed.html?scenario=deploy&lang=es');
   await expect(page.getByText(applying('es'))).toBeVisible();
+  await page.getByRole('button', { name: FRAME_TRANSLATIONS.es?.play, exact: true }).click();
+  await expect(page).toHaveTitle(say('embed.pageTitle', {}, 'es'));
 });
 
 test("a lesson's phrases are loaded with that lesson", { tag: '@long' }, async ({ page }) => {
@@ -56,6 +59,15 @@ test.describe('a browser that prefers Chinese', () => {
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
     await page.getByRole('combobox').selectOption('about');
     await expect(page.getByRole('dialog')).toContainText('src/languages/zh/');
+    await expect(page).toHaveTitle(say('compare.pageTitle', {}, 'zh'));
+    for (const [address, catalogue] of [
+      ['class.html', 'teach/student'],
+      ['index.html?tour', 'site'],
+      ['index.html?paused', 'site'],
+    ] as const) {
+      await page.goto(address);
+      await expect(page).toHaveTitle(say(`${catalogue}.pageTitle`, {}, 'zh'));
+    }
   });
 
   test('is not asked again after a refusal', async ({ page }) => {

@@ -1,5 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
+import { STUDENT } from './ui/lessons/teach/text.ts';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
 import { preferences } from './ui/session/preferences.ts';
@@ -12,6 +13,7 @@ import './ui/kit/styles/base.css';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
+document.title = STUDENT.pageTitle;
 
 /** A page that follows another one: a student's (`#room=`), or the teacher's own with the notes (`#notes=`). */
 async function pageOf(session: Session, link: URLSearchParams) {

@@ -20,6 +20,7 @@ import { keepPreferences } from './ui/session/preferences.ts';
 import { stepOutOnBack } from './ui/session/step-out.ts';
 import { setChoice } from './ui/session/view.ts';
 import { loadPicture } from './ui/stage/Diagram.tsx';
+import { SITE } from './words/site-pages.ts';
 import './ui/kit/styles/fonts.css';
 import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
@@ -27,6 +28,7 @@ import './ui/pages/full/welcome.css';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
+document.title = SITE.pageTitle;
 
 // The development server has no src/boot.ts to choose the page.
 if (import.meta.env.DEV && (await import('./ui/kit/first-visit.ts')).isFirstVisit()) {

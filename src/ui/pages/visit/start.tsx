@@ -1,6 +1,7 @@
 /** The page of a first visit. src/boot.ts runs it in place of src/main.tsx, to which it hands its run at the end. */
 import { type ReactNode, useState } from 'react';
 import { createWorkerSource, loadVisitRecording } from '../../../client/client.ts';
+import { SITE } from '../../../words/site-pages.ts';
 import { renderPage } from '../../kit/failures/render-page.tsx';
 import { rememberVisit, TOUR } from '../../kit/first-visit.ts';
 import { takeFontsAfter } from '../../kit/fonts.ts';
@@ -13,6 +14,7 @@ import { Visit } from './Visit.tsx';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no element #root.');
+document.title = SITE.pageTitle;
 
 keepPreferences(() => localStorage);
 keepWholeOnceInstalled();

@@ -16,6 +16,7 @@ import { loadPicture } from '../../../stage/Diagram.tsx';
 import type { EmbedOptions } from '../options.ts';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
+import { TEXT } from '../text.ts';
 import { type Director, openDirector } from './director.ts';
 import { Embed } from './Embed.tsx';
 import { tellEvents } from './events.ts';
@@ -30,6 +31,7 @@ export async function beforeRetry(): Promise<void> {
 /** Starts the engine, sets the stage for the story, and draws it. */
 export const openPlayer: OpenPlayer = async (opening) => {
   const { options, bookmark, tell } = opening;
+  document.title = TEXT.pageTitle;
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
