@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { Stop } from '../src/lessons/format/lesson.ts';
 import { toPayload } from '../src/runs/file/payload.ts';
+import { lowerBar } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, openTab, press, prompt, run, tabTo } from './keys.ts';
 import { answerText, builtIn, firstSentence, hintText, shown, stopAt } from './lesson-text.ts';
@@ -185,6 +186,35 @@ test('tasks also work in the full page', { tag: '@long' }, async ({ page }) => {
   await expect(
     page.getByRole('list', { name: say('tasks.tasks') }).getByRole('img', { name: say('tasks.done') }),
   ).toHaveCount(1);
+});
+
+test('on a phone, the full page keeps the open task above the terminal and the picture', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('index.html?lesson=architecture-lab');
+  const { name } = stopAt(builtIn('architecture-lab'), 1);
+  const tasks = page.getByRole('list', { name: say('tasks.tasks') }).getByRole('listitem');
+  await expect(tasks.nth(1)).toBeInViewport({ ratio: 1, timeout: 90_000 });
+  await expect(lowerBar(page).getByText(name)).toBeHidden();
+  await button(page, say('app.showPicture')).click();
+  await expect(tasks).toHaveCount(1);
+  const app = await tasks.locator('code').first().innerText();
+
+  await button(page, say('tasks.terminal')).click();
+  await run(page, `kubectl create deployment ${app} --image=orrery/shop:1.1 --replicas=3`);
+  // The picture takes its turn, and the task is marked although the guide is closed.
+  await expect(prompt(page)).toBeHidden();
+  await expect(page.locator(`[data-part^="Pod/default/${app}"]`).first()).toBeInViewport();
+  await expect(tasks).toContainText('NodePort', { timeout: 60_000 });
+
+  await button(page, say('tasks.terminal')).click();
+  // A keyboard leaves this much.
+  await page.setViewportSize({ width: 390, height: 500 });
+  await expect(tasks).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.xterm-rows').getByText(`deployment.apps/${app} created`)).toBeInViewport();
+  await run(page, `kubectl expose deployment ${app} --type=NodePort --port=80 --target-port=8080`);
+  await expect(page.getByText(say('tasks.count', { done: 2, all: 2 }))).toBeVisible({ timeout: 60_000 });
 });
 
 test('the terminal has the keyboard for a typed task, and neither wraps a table nor hides an event', async ({

@@ -5,17 +5,23 @@ import styles from './Drawer.module.css';
 interface DrawerProps {
   readonly title: string;
   readonly closeLabel: string;
+  /** It covers the diagram, and its button shows `closeLabel` as text. */
+  readonly isFull?: boolean;
   onClose(): void;
   readonly children: ReactNode;
 }
 
 /** A panel that takes the lower part of a small screen. The diagram has the room above it, and stays in use. */
-export function Drawer({ title, closeLabel, onClose, children }: DrawerProps) {
+export function Drawer({ title, closeLabel, isFull, onClose, children }: DrawerProps) {
   return (
-    <section className={styles.sheet} aria-label={title}>
+    <section className={isFull ? `${styles.sheet} ${styles.full}` : styles.sheet} aria-label={title}>
       <header className={styles.head}>
         <h2 className={styles.title}>{title}</h2>
-        <Button look="plain" icon="close" label={closeLabel} onClick={onClose} />
+        {isFull ? (
+          <Button onClick={onClose}>{closeLabel}</Button>
+        ) : (
+          <Button look="plain" icon="close" label={closeLabel} onClick={onClose} />
+        )}
       </header>
       <div className={styles.body}>{children}</div>
     </section>

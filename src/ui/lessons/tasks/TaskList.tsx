@@ -18,13 +18,15 @@ interface TaskListProps {
   readonly tasks: readonly Task[];
   /** The hint that describes what is wrong now is shown without being asked for. */
   readonly showsFeedback?: boolean;
+  /** Leaves out all tasks but the first open one. */
+  readonly isBrief?: boolean;
 }
 
 /** What a page shows below each open task. */
 export const BelowOpenTask = createContext<ComponentType<{ task: Task; index: number }> | undefined>(undefined);
 
 /** The tasks of the present stop, ticked off by their marks. The first open one offers its hints, and then its solution. */
-export function TaskList({ tasks, showsFeedback }: TaskListProps) {
+export function TaskList({ tasks, showsFeedback, isBrief }: TaskListProps) {
   const Below = use(BelowOpenTask);
   const marks = useLesson(marksOf);
   const present = useLesson(openTaskOf);
@@ -32,6 +34,7 @@ export function TaskList({ tasks, showsFeedback }: TaskListProps) {
     <ol className={styles.tasks} aria-label={TEXT.tasks}>
       {tasks.map((task, i) => {
         const state = marks[i]?.isDone ? 'done' : i === present ? 'now' : 'later';
+        if (isBrief && state !== 'now') return null;
         const feedback = showsFeedback ? task.hints?.[marks[i]?.hint ?? -1]?.text : undefined;
         return (
           <li key={task.text} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>

@@ -1,7 +1,10 @@
+import type { ReactNode } from 'react';
+import type { Stop } from '../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../lessons/format/stop-files.ts';
 import { listed } from '../../../words/lists.ts';
 import { runInTerminal } from '../../features/terminal/run.ts';
 import { Button } from '../../kit/Button.tsx';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { showTab } from '../../session/view.ts';
 import { restartStop } from '../player/runner.ts';
@@ -14,11 +17,28 @@ import { TEXT } from './text.ts';
 import { useMarking } from './use-marking.ts';
 
 /** The tasks of the present stop in the full page's guide. Its files are edited in the panel below the diagram. */
-export default function TasksInGuide() {
+export default function TasksInGuide(): ReactNode {
   const session = useSession();
   const stop = useLesson(stopOf);
-  useMarking();
+  // On a phone the guide is closed while the reader works, so `TaskOnPhone` marks the tasks.
+  useMarking(useMedia(PHONE));
   if (stop?.tasks === undefined) return null;
+  return (
+    <>
+      <Example text={stop.example} />
+      <TaskList tasks={stop.tasks} showsFeedback />
+      <TaskTools stop={stop}>
+        <Button small look="plain" onClick={() => void restartStop(session)}>
+          {TEXT.again}
+        </Button>
+      </TaskTools>
+    </>
+  );
+}
+
+/** The buttons that open what a stop's tasks are done with. */
+export function TaskTools({ stop, children }: { readonly stop: Stop; readonly children?: ReactNode }): ReactNode {
+  const session = useSession();
   const { request } = stop;
   const files = listed(editedIn(stop));
   const edit = (): void => {
@@ -26,27 +46,21 @@ export default function TasksInGuide() {
     showTab(session, 'yaml');
   };
   return (
-    <>
-      <Example text={stop.example} />
-      <TaskList tasks={stop.tasks} showsFeedback />
-      <div className={styles.tools}>
-        {files !== '' && (
-          <Button small onClick={edit}>
-            {TEXT.file.edit(files)}
-          </Button>
-        )}
-        <Button small onClick={() => showTab(session, 'terminal')}>
-          {TEXT.terminal}
+    <div className={styles.tools}>
+      {files !== '' && (
+        <Button small onClick={edit}>
+          {TEXT.file.edit(files)}
         </Button>
-        {request !== undefined && (
-          <Button small onClick={() => void runInTerminal(session, request)}>
-            {TEXT.sendRequest}
-          </Button>
-        )}
-        <Button small look="plain" onClick={() => void restartStop(session)}>
-          {TEXT.again}
+      )}
+      <Button small onClick={() => showTab(session, 'terminal')}>
+        {TEXT.terminal}
+      </Button>
+      {request !== undefined && (
+        <Button small onClick={() => void runInTerminal(session, request)}>
+          {TEXT.sendRequest}
         </Button>
-      </div>
-    </>
+      )}
+      {children}
+    </div>
   );
 }

@@ -41,6 +41,7 @@ const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
 );
 const Guide = lazy(() => import('../../lessons/guide/OpenLesson.tsx'));
+const TaskOnPhone = lazy(() => import('./parts/TaskOnPhone.tsx'));
 const Presenter = lazy(() => import('./presenter/Presenter.tsx'));
 const DrawingBar = lazy(() => import('../../features/faults/DrawingBar.tsx'));
 const ContextMenu = lazy(() => import('./ContextMenu.tsx'));
@@ -58,6 +59,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const showsGuide = useShowsGuide();
   const showsDock = useView(({ sheet }) => sheet === 'dock');
   const hasLesson = useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson);
+  const hasTasks = useLesson(({ lesson, index }) => lesson?.stops[index]?.tasks !== undefined);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
   useEffect(() => listenToKeys(session, document), [session]);
   const isFreePlay = !hasLesson && !isPresenting;
@@ -99,9 +101,10 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
         <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={isBarWide && notices} />
       </Boundary>
       {!isBarWide && notices}
-      {isPhone ? <OnPhone /> : <OnDesk showsGuide={showsGuide} />}
+      <Boundary isFloating>{isPhone && hasTasks && <TaskOnPhone />}</Boundary>
+      {isPhone ? <OnPhone hasTasks={hasTasks} /> : <OnDesk showsGuide={showsGuide} />}
       <Boundary>
-        <BottomBar hasLesson={hasLesson} />
+        <BottomBar hasLesson={hasLesson} hasTasks={hasTasks} />
       </Boundary>
       <Dialogs />
       <LateContextMenu />
@@ -297,7 +300,7 @@ function Below() {
   return <Late resetKey={isDrawing}>{isDrawing && <DrawingBar />}</Late>;
 }
 
-function OnPhone() {
+function OnPhone({ hasTasks }: { readonly hasTasks: boolean }): ReactNode {
   const session = useSession();
   const sheet = useView((state) => state.sheet);
   const hasLesson = useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson);
@@ -313,7 +316,12 @@ function OnPhone() {
       <Stage panels={isSteady && size ? { fullHeight: size.height, left: 0, right: 0 } : undefined} />
       <Below />
       {shown === 'guide' && hasLesson && (
-        <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDrawer}>
+        <Drawer
+          title={TEXT.guide}
+          isFull={hasTasks}
+          closeLabel={hasTasks ? TEXT.showPicture : TEXT.close}
+          onClose={closeDrawer}
+        >
           <Boundary>
             <AfterPaint>
               <Guide />

@@ -2,6 +2,7 @@ import { lazy, type ReactNode } from 'react';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useFollowed } from '../../../session/followed-request.ts';
 import { useMirror, useView } from '../../../session/selectors.ts';
 import { HowItHappened, Words } from '../../../stage/Diagram.tsx';
@@ -16,13 +17,21 @@ const Repair = lazy(async () => ({ default: (await loadVerdict()).RepairOfSaid }
 
 const INVITATION = { lead: DIAGRAM.idleLead, rest: DIAGRAM.idleRest };
 
+interface BottomBarProps {
+  readonly hasLesson: boolean;
+  /** Whether the lesson's present stop has any. */
+  readonly hasTasks: boolean;
+}
+
 /** The timeline, the clock, the sentence and one next thing to do. Its height is the same whatever it says. */
-export function BottomBar({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
+export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
   // The recorded first frame has neither apps nor the words for their health.
   const isRunning = useMirror('place', (mirror) => mirror.run > 0);
   // A request that is being followed has its own sentence and its own steps.
   const isFollowing = useFollowed() !== null;
-  const hasPanel = useView(({ sheet }) => sheet === 'dock');
+  // Until the tasks are done, the sentence is only the name of their stop.
+  const isWorking = useLesson(({ phase }) => phase === 'before');
+  const hasPanel = useView(({ sheet }) => sheet === 'dock' || (hasTasks && (isWorking || sheet === 'guide')));
   return (
     <section aria-label={TEXT.lowerBar}>
       <TimelineLanes />
