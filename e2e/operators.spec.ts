@@ -77,7 +77,7 @@ test('an operator is written in the page, which shows its log and its mistakes a
   await page.locator('.cm-line:has-text("parent.nothing")').click();
   await page.keyboard.press('End');
   await page.keyboard.type(' parent.spec.');
-  await expect(page.getByRole('option')).toHaveText([/^image/, /^replicas/]);
+  await expect(page.getByRole('listbox').getByRole('option')).toHaveText([/^image/, /^replicas/]);
 
   const restricted = OPERATOR.replace('[services]', '[secrets]');
   await apply(page, restricted);
