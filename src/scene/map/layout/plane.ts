@@ -127,7 +127,11 @@ export function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap
   );
   const total = (form: (typeof forms)[number]): number => form.reduce((sum, { width }) => sum + width, 0);
   const free = room.width - gap * (members.length - 1);
-  const form = forms.find((one) => total(one) <= free) ?? (forms.at(-1) as (typeof forms)[number]);
+  // The button that runs an app gives up its words before the components' names are cut.
+  const tightest = (forms.at(-1) as (typeof forms)[number]).map((one) =>
+    one.id === 'add' ? { ...one, name: '', hasIcon: true, width: PART } : one,
+  );
+  const form = forms.find((one) => total(one) <= free) ?? tightest;
   const squeeze = Math.min(1, free / total(form));
   let { x } = room;
   return form.map(({ width, ...member }) => {
