@@ -81,7 +81,7 @@ it('a whole copy becomes lean and whole again, and a lean one tells its pages an
 });
 
 it('the pages of a lean copy link only to what it has', () => {
-  const alternate = (href) => `<link rel="alternate" hreflang="x" href="${href}"/>`;
+  const alternate = (href: string) => `<link rel="alternate" hreflang="x" href="${href}"/>`;
   const kept = `${alternate('etcd.html')}${alternate('de/etcd.html')}<a href="https://example.org/manual/">Other</a>`;
   const dead = `${alternate('zh/etcd.html')}<a href="../manual/index.html">Manual</a>`;
   const built = builtSite();
