@@ -132,10 +132,13 @@ export function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap
     one.id === 'add' ? { ...one, name: '', hasIcon: true, width: PART } : one,
   );
   const form = forms.find((one) => total(one) <= free) ?? tightest;
-  const squeeze = Math.min(1, free / total(form));
+  // As an icon it has to stay large enough to press.
+  const fixed = form === tightest ? total(form.filter(({ id }) => id === 'add')) : 0;
+  const squeeze = Math.min(1, (free - fixed) / (total(form) - fixed || 1));
   let { x } = room;
   return form.map(({ width, ...member }) => {
-    const area = rect(x, room.y, Math.floor(width * squeeze), room.height);
+    const isFixed = fixed > 0 && member.id === 'add';
+    const area = rect(x, room.y, isFixed ? width : Math.floor(width * squeeze), room.height);
     x = right(area) + gap;
     return { ...member, area };
   });
