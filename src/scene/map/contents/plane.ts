@@ -26,6 +26,8 @@ export interface Member {
   /** A button that is the one thing to try is drawn as if it were acting. */
   readonly mode: 'idle' | 'acting' | 'down' | 'absent';
   readonly icon: IconName;
+  /** In a line that is too narrow, it gives up its name before the others' names are cut. */
+  readonly canBeIcon?: boolean;
   /** Empty unless there are several. */
   readonly replicas: readonly ComponentView[];
   readonly options: BoxOptions;

@@ -127,17 +127,16 @@ export function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap
   );
   const total = (form: (typeof forms)[number]): number => form.reduce((sum, { width }) => sum + width, 0);
   const free = room.width - gap * (members.length - 1);
-  // The button that runs an app gives up its words before the components' names are cut.
   const tightest = (forms.at(-1) as (typeof forms)[number]).map((one) =>
-    one.id === 'add' ? { ...one, name: '', hasIcon: true, width: PART } : one,
+    one.canBeIcon ? { ...one, name: '', hasIcon: true, width: PART } : one,
   );
   const form = forms.find((one) => total(one) <= free) ?? tightest;
-  // As an icon it has to stay large enough to press.
-  const fixed = form === tightest ? total(form.filter(({ id }) => id === 'add')) : 0;
+  // An icon has to stay large enough to press.
+  const fixed = form === tightest ? total(form.filter(({ canBeIcon }) => canBeIcon)) : 0;
   const squeeze = Math.min(1, (free - fixed) / (total(form) - fixed || 1));
   let { x } = room;
   return form.map(({ width, ...member }) => {
-    const isFixed = fixed > 0 && member.id === 'add';
+    const isFixed = fixed > 0 && member.canBeIcon;
     const area = rect(x, room.y, isFixed ? width : Math.floor(width * squeeze), room.height);
     x = right(area) + gap;
     return { ...member, area };

@@ -35,6 +35,7 @@ export function withRunButton(sheet: Sheet, contents: Contents): Contents {
     id: 'add',
     names: [...new Set([label, app ? label : PLAIN.runApp])],
     icon: 'plus',
+    canBeIcon: true,
     mode: app ? 'idle' : 'acting',
     replicas: [],
     options,

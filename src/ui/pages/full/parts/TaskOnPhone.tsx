@@ -1,4 +1,6 @@
 import { type ReactNode, useRef } from 'react';
+import { useChangingLines } from '../../../features/terminal/use-changing-lines.ts';
+import { useVisibleRoom } from '../../../kit/use-visible-room.ts';
 import { stopOf } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -9,7 +11,6 @@ import { useMarking } from '../../../lessons/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 import { closePanel } from '../../../session/view.ts';
-import { useChangingLines, useVisibleRoom } from '../../learn/stop/use-turns.ts';
 import styles from './TaskOnPhone.module.css';
 
 /** Marks the present stop's tasks. While the guide is closed, it shows the open one above the picture or the panel. */

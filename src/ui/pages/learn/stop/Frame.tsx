@@ -5,6 +5,7 @@ import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { siteHas } from '../../../kit/site-parts.ts';
+import { useVisibleRoom } from '../../../kit/use-visible-room.ts';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
@@ -12,7 +13,6 @@ import bar from './header.module.css';
 import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
 import { useShortColumn } from './use-short-column.ts';
-import { useVisibleRoom } from './use-turns.ts';
 
 /** `tasks` are done in the picture, and the terminal only echoes them. */
 export type Held = 'words' | 'tasks' | 'file' | 'terminal' | 'goal' | 'exam' | 'homework' | 'outage';

@@ -7,6 +7,7 @@ import { translatedOutput } from '../../../../words/output.ts';
 import { plain } from '../../../features/terminal/paint.ts';
 import { TerminalCoach } from '../../../features/terminal/TerminalCoach.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
+import { useChangingLines } from '../../../features/terminal/use-changing-lines.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Tabs } from '../../../kit/Tabs.tsx';
@@ -23,7 +24,6 @@ import { Describe } from './Describe.tsx';
 import { TEXT } from './text.ts';
 import styles from './tools.module.css';
 import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
-import { useChangingLines } from './use-turns.ts';
 
 export const Terminal = lazy(() =>
   import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
