@@ -7,6 +7,16 @@ import { browserFilter, browserTests, resultsOf } from './scripts/test/suites.ts
 const port = Number(process.env.E2E_PORT ?? 4174);
 const origin = `http://127.0.0.1:${port}`;
 
+/**
+ * These save a quarter of the CPU time: Chromium emulates no graphics card, and V8 optimises later, because a page lives
+ * for seconds. The benchmarks do not use them.
+ */
+const LESS_WORK = [
+  '--disable-gpu',
+  '--js-flags=--single-threaded-gc --min-semi-space-size=32 --max-inlined-bytecode-size-cumulative=200 --invocation-count-for-turbofan=30000',
+];
+const browser = launchOptions();
+
 export default defineConfig({
   testDir: 'e2e',
   testMatch: browserTests(),
@@ -22,7 +32,7 @@ export default defineConfig({
   use: {
     baseURL: `${origin}/`,
     actionTimeout: 30_000,
-    launchOptions: launchOptions(),
+    launchOptions: { ...browser, args: [...browser.args, ...LESS_WORK] },
     storageState: { cookies: [], origins: [{ origin, localStorage: RETURNING }] },
     // Each has a new profile, for which every test that presents would fetch the whole offline copy.
     serviceWorkers: 'block',

@@ -60,7 +60,9 @@ test('the page saves its picture for a slide, and its line embeds the figure in 
   await expect(page.getByRole('button', { name: /^kube-apiserver/ })).toBeVisible();
 });
 
-test('an author’s figure has their cluster and words, and its demo is stepped both ways', async ({ page }) => {
+test('an author’s figure has their cluster and words, and its demo is stepped both ways', { tag: '@long' }, async ({
+  page,
+}) => {
   const text = `view: architecture
 cluster: { workers: 1 }
 hide: [kube-proxy]

@@ -97,9 +97,9 @@ test('on a phone, the sentence and the controls stay in view while a node dies',
   expect(await findings(page)).toEqual([]);
 });
 
-test('on a phone, the first choice counts, what stops comes into view, and nodes have the picture’s names', async ({
-  page,
-}) => {
+test('on a phone, the first choice counts, what stops comes into view, and nodes have the picture’s names', {
+  tag: '@long',
+}, async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 844 });

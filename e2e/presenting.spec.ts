@@ -295,9 +295,9 @@ test.describe('from the back row', () => {
     await expect(page.getByText(shown(stopAt(chapter, 2).intro)).first()).toBeVisible();
   });
 
-  test('the short lecture has all components in sight, and a detour switches them off in the same picture', async ({
-    page,
-  }) => {
+  test('the short lecture has all components in sight, and a detour switches them off in the same picture', {
+    tag: '@long',
+  }, async ({ page }) => {
     test.slow();
     const part = (id: string) => page.locator(`[data-part="${id}"]`);
     async function showsAll(): Promise<void> {

@@ -66,7 +66,9 @@ for (const [width, language] of [
   [1280, 'en'],
   [390, 'de'],
 ] as const)
-  test(`at ${width} px all pages have one menu, which marks the present page`, async ({ page }) => {
+  test(`at ${width} px all pages have one menu, which marks the present page`, {
+    tag: width === 390 ? [] : '@long',
+  }, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     for (const [id, address, isEnglish] of [
       ['tour', 'index.html?tour&'],

@@ -56,7 +56,11 @@ for (const [width, height] of [
   [1440, 900],
   [1280, 720],
 ] as const) {
-  test(`at ${width} × ${height} no node moves through a failure, a rewind and an opened terminal`, async ({ page }) => {
+  const tag = width === 1280 ? [] : '@long';
+
+  test(`at ${width} × ${height} no node moves through a failure, a rewind and an opened terminal`, { tag }, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await page.goto('index.html?shop&paused');
     await expect(service(page, 'shop', 3)).toBeVisible();
@@ -95,7 +99,7 @@ for (const [width, height] of [
     expect(await boxesOn(page, NODES)).toEqual(before);
   });
 
-  test(`at ${width} × ${height} the terminal and the editor move none of three tiers`, async ({ page }) => {
+  test(`at ${width} × ${height} the terminal and the editor move none of three tiers`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openThreeTiers(page, '&paused');
     await expect(page.locator(PODS)).toHaveCount(6);

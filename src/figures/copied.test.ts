@@ -42,7 +42,7 @@ class RecordedReader extends Reader {
   }
 }
 
-describe.each(sampleInCi(TESTED_IDEAS, 3))('"Copy as a figure" in the picture %s', (idea) => {
+describe.each(sampleInCi(TESTED_IDEAS, 1))('"Copy as a figure" in the picture %s', (idea) => {
   const open = async (name?: string) => new RecordedReader((await Reader.of(idea)).picture).example(name).wait(2_000);
 
   it('passes the check after a click', async () => {

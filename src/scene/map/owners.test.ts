@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { bySuite, SEED, sampleInCi } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import '../../words/index.ts';
@@ -40,21 +40,24 @@ const placesIn = ({ boxes }: Scene) =>
   boxes.filter(({ id }) => /^(ground|tray)\//.test(id)).map(({ id, x, y, width, height }) => [id, x, y, width, height]);
 const podsOf = ({ state }: Watched): string[] => state.keysOfKind('Pod').filter((key) => key.includes('/default/'));
 
-it.each([LARGE, SMALL])('three tiers show their ReplicaSets at rest, in a rollout and with a dead node: %j', (size) => {
-  const watched = running();
-  const sets = (): string[] => wordsOf(look(watched, size), /^ReplicaSet\//);
-  expect(sets()).toEqual(['ReplicaSet', 'ReplicaSet']);
-  for (const { id, selects } of look(watched, size).boxes.filter(({ id }) => id.startsWith('ReplicaSet/')))
-    expect(selects).toEqual({ type: 'object', key: id });
-  watched.cluster.run('kubectl set image deployment/tickets main=nginx:1.28');
-  watched.cluster.advance(1_000);
-  expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27,(ReplicaSet|RS) 1.28,ReplicaSet$/);
-  watched.cluster.advance(60_000);
-  watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
-  watched.cluster.advance(55_000);
-  expect(sets()).toHaveLength(2);
-  expect(textOf(look(watched, size).boxes)).toContain('eviction in');
-});
+it.each(sampleInCi([SMALL, LARGE], 1))(
+  'three tiers show their ReplicaSets at rest, in a rollout and with a dead node: %j',
+  (size) => {
+    const watched = running();
+    const sets = (): string[] => wordsOf(look(watched, size), /^ReplicaSet\//);
+    expect(sets()).toEqual(['ReplicaSet', 'ReplicaSet']);
+    for (const { id, selects } of look(watched, size).boxes.filter(({ id }) => id.startsWith('ReplicaSet/')))
+      expect(selects).toEqual({ type: 'object', key: id });
+    watched.cluster.run('kubectl set image deployment/tickets main=nginx:1.28');
+    watched.cluster.advance(1_000);
+    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27,(ReplicaSet|RS) 1.28,ReplicaSet$/);
+    watched.cluster.advance(60_000);
+    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    watched.cluster.advance(55_000);
+    expect(sets()).toHaveLength(2);
+    expect(textOf(look(watched, size).boxes)).toContain('eviction in');
+  },
+);
 
 it('a deleted ReplicaSet leaves its pods in their row, and comes back beside them', () => {
   const watched = running(THREE_TIERS.slice(0, 1));

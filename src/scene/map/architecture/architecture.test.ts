@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
+import { sampleInCi } from '../../../engine/testing/effort.ts';
 import { answered } from '../../../headless/scene.ts';
 import { ARCHITECTURE_PARTS, CHOSEN_PART } from '../../../model/architecture.ts';
 import type { Fault } from '../../../model/cluster.ts';
@@ -76,7 +77,7 @@ function expectSound(scene: Scene, room: Size): void {
 }
 
 describe('the architecture', () => {
-  test.each<[string, ClusterOptions, AppSpec[]]>([
+  const clusters: [string, ClusterOptions, AppSpec[]][] = [
     ['the page’s cluster', CLOUD, [WEB]],
     ['one worker with many pods', { workers: 1 }, [{ ...WEB, replicas: 14 }]],
     [
@@ -93,21 +94,26 @@ describe('the architecture', () => {
       [{ ...WEB, service: 'LoadBalancer' }],
     ],
     ['three control planes and no app', { profile: 'ha', workers: 2 }, []],
-  ])('is sound in every room, and keeps its places through faults: %s', (_, options, apps) => {
-    const watched = running(options, apps);
-    const placesIn = (scene: Scene): unknown[] =>
-      cardsIn(scene).map(({ id, x, y, width, height }) => [id, x, y, width, height]);
-    const before = ROOMS.map((room) => placesIn(drawn(watched, {}, room)));
-    for (const fault of [undefined, ...FAULTS]) {
-      if (fault) watched.cluster.inject(fault);
-      watched.cluster.advance(fault ? 25_000 : 0);
-      for (const [i, room] of ROOMS.entries()) {
-        const scene = drawn(watched, SWITCHES, room);
-        expectSound(scene, room);
-        expect(placesIn(scene)).toEqual(before[i]);
+  ];
+
+  test.each(sampleInCi(clusters, 2))(
+    'is sound in every room, and keeps its places through faults: %s',
+    (_, options, apps) => {
+      const watched = running(options, apps);
+      const placesIn = (scene: Scene): unknown[] =>
+        cardsIn(scene).map(({ id, x, y, width, height }) => [id, x, y, width, height]);
+      const before = ROOMS.map((room) => placesIn(drawn(watched, {}, room)));
+      for (const fault of [undefined, ...FAULTS]) {
+        if (fault) watched.cluster.inject(fault);
+        watched.cluster.advance(fault ? 25_000 : 0);
+        for (const [i, room] of ROOMS.entries()) {
+          const scene = drawn(watched, SWITCHES, room);
+          expectSound(scene, room);
+          expect(placesIn(scene)).toEqual(before[i]);
+        }
       }
-    }
-  });
+    },
+  );
 
   test('is sound in every language', async () => {
     const [healthy, broken] = [running(CLOUD, [{ ...WEB, service: 'LoadBalancer' }]), running()];

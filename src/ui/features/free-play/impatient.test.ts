@@ -365,7 +365,7 @@ it.each(SEEDS)(
     const person = new Person(seed);
     try {
       await pass(100);
-      for (let i = 0; i < bySuite({ ci: 25, long: 50 }); i++) await person.act();
+      for (let i = 0; i < bySuite({ ci: 12, long: 50 }); i++) await person.act();
     } finally {
       person.leave();
       await pass(0);
@@ -384,7 +384,7 @@ it.each(SEEDS.filter((seed) => seed % 2 === 1))(
     try {
       await pass(500);
       // Many random actions are refused or only read, and have no story.
-      for (let i = 0; i < 60 && (i < bySuite({ ci: 8, long: 16 }) || person.checked.stories <= 2); i++)
+      for (let i = 0; i < 60 && (i < bySuite({ ci: 4, long: 16 }) || person.checked.stories <= 2); i++)
         await person.actAndWatch();
     } finally {
       person.leave();

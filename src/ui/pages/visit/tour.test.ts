@@ -201,7 +201,7 @@ it('steps aside for a second plug before the engine is there, and goes back to t
   }
 });
 
-it.each(['cut', 'endpoint', 'placed'] as const)('resumes at a bookmark of the step %s', async (step) => {
+it.each(sampleInCi(['cut', 'endpoint', 'placed'] as const, 2))('resumes at a bookmark of the step %s', async (step) => {
   const bookmark = { step, cut: { node: TWO, at: 19_000 } };
   const { tour, comesTo } = visit(recording, bookmark);
   const passed = new Set([tour.store.getState().step]);

@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createWorkerSource } from '../../../../client/client.ts';
 import type { LineListeners } from '../../../../client/engine-connection.ts';
+import { sampleInCi } from '../../../../engine/testing/effort.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import type { RestRequest } from '../../../../model/api/rest.ts';
 import type { ToWorker } from '../../../../model/channel/messages.ts';
@@ -74,19 +75,22 @@ beforeEach(async () => {
 
 afterEach(() => session.source.pause());
 
-it.each([false, true])('an act in the middle of a stop leaves no trace (reloaded: %s)', async (isReloaded) => {
-  const before = await standing();
-  await runBlog();
-  if (isReloaded) await openMoment(session, JSON.stringify(await takeMoment(session, true)));
-  expect(keepsPicture(session)).toBe(true);
-  changeToMap(session);
-  expect(session.mirror.object(BLOG)).toBeDefined();
-  await endDetour(session);
-  expect(await standing()).toEqual(before);
-  await goTo(session, 1, 'reached');
-  expect(session.mirror.object('Deployment/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
-  expect(session.mirror.object(BLOG)).toBeUndefined();
-});
+it.each(sampleInCi([true, false], 1))(
+  'an act in the middle of a stop leaves no trace (reloaded: %s)',
+  async (isReloaded) => {
+    const before = await standing();
+    await runBlog();
+    if (isReloaded) await openMoment(session, JSON.stringify(await takeMoment(session, true)));
+    expect(keepsPicture(session)).toBe(true);
+    changeToMap(session);
+    expect(session.mirror.object(BLOG)).toBeDefined();
+    await endDetour(session);
+    expect(await standing()).toEqual(before);
+    await goTo(session, 1, 'reached');
+    expect(session.mirror.object('Deployment/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
+    expect(session.mirror.object(BLOG)).toBeUndefined();
+  },
+);
 
 it('a detour brings users to the only Service, who are kept in its stops and leave with it', async () => {
   await goTo(session, 1, 'reached');
