@@ -262,6 +262,16 @@ it('on a phone, both Deployments of three tiers have their ReplicaSet beside the
   expect(sets).toHaveLength(2);
 });
 
+it('on a phone, a note about a dead node begins with "but" only after the status that it qualifies', () => {
+  const watched = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);
+  watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker2' });
+  watched.cluster.advance(2_000);
+  const headingAt = (width: number): string =>
+    textOf(look(watched, { ...STAGES[2], width }).boxes.filter(({ id }) => id === 'Deployment/default/shop'));
+  expect(headingAt(388)).toBe('Deployment shop worker2 is off');
+  expect(headingAt(520)).toMatch(/3 of 3.* but worker2 is off/);
+});
+
 it('gives a panel below the map the spare room first, and leaves the pods their names', () => {
   const places = ({ boxes }: Scene) => boxes.filter(({ id }) => /^(Pod\/|users$|rules\/)/.test(id));
   const shop = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);

@@ -24,6 +24,8 @@ export interface Note {
   /** For where the words do not fit. */
   readonly short?: string;
   readonly shortest?: string;
+  /** If the words continue a status, these stand where that does not fit. */
+  readonly alone?: string;
   readonly colour: Colour;
   /** How much of a wait has passed. */
   readonly share?: number;
@@ -121,9 +123,10 @@ export function caveatOf(state: ClusterState, pods: readonly ShownPod[]): Note |
   const [node, other] = new Set(dark.map((pod) => shortNodeName(state, pod.node ?? '')));
   // The note may stand above another node, so it names the one that it means.
   if (node !== undefined && other === undefined)
-    return { words: TEXT.row.butOff(node), short: TEXT.isOff(node), colour: BAD };
+    return { words: TEXT.row.butOff(node), short: TEXT.isOff(node), alone: TEXT.isOff(node), colour: BAD };
   const off = countOf(dark);
-  if (off > 0) return { words: TEXT.row.unnoticed(off), short: TEXT.row.unnoticedShort(off), colour: BAD };
+  const short = TEXT.row.unnoticedShort(off);
+  if (off > 0) return { words: TEXT.row.unnoticed(off), short, alone: short, colour: BAD };
   const failing = kept.filter(({ tile }) => tile.state === 'failing');
   if (failing.length === 0) return undefined;
   const areCounted = failing.some(({ pod }) => podState(pod).look === 'running');

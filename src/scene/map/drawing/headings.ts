@@ -198,8 +198,9 @@ function statusIn(
   const statusRoom = room.width - noteRoom - 2 * GAP;
   const hasStatus = least <= statusRoom;
   const taken = hasStatus ? noteWidth(status, statusRoom) + GAP : 0;
-  const end = isNoteAtEnd ? rightOf(room) : point(room.x + taken + noteRoom, centre(room).y);
-  return [hasStatus && noteText(leftOf(room), status, statusRoom), noteText(end, note, noteRoom, 'end')];
+  const shown = hasStatus ? note : { ...note, words: note.alone ?? note.words };
+  const end = isNoteAtEnd ? rightOf(room) : point(room.x + taken + noteWidth(shown, noteRoom), centre(room).y);
+  return [hasStatus && noteText(leftOf(room), status, statusRoom), noteText(end, shown, noteRoom, 'end')];
 }
 
 const calledBy = ({ calls }: Contents, { id }: PlacedRow): string[] =>
