@@ -66,7 +66,8 @@ test('with three tiers and a dead node, the bars take 160 px and have 17 control
   await expect(breakButton(page, 1)).toBeVisible();
   for (const place of [1, 2, 3]) {
     await expect(storyPlace(page, place, /\d+/)).toBeVisible();
-    expect((await controlsAround(page)).slice(17)).toEqual([]);
+    // If the first step is slow to come, a finding and its repair stand in for it.
+    await expect.poll(async () => (await controlsAround(page)).slice(17)).toEqual([]);
     expect(await textBelow(page, 15)).toEqual([]);
     expect(await heightAround(page)).toBe(height);
     await button(lowerBar(page), pattern`^${say('story-controls.next')}$`).click();
@@ -75,6 +76,25 @@ test('with three tiers and a dead node, the bars take 160 px and have 17 control
     .getByTitle(pattern`^${say('health.title')}`)
     .locator('span');
   expect((await health.boundingBox())!.height).toBeLessThan(30);
+});
+
+test('in a paused cluster, no finding flashes up before the first step', async ({ page }) => {
+  await openThreeTiers(page);
+  await untilDrawn(page);
+  // A slow machine only shows fewer sentences in this time.
+  const early = await plug(page, 'kind-worker2').evaluate(async (control: HTMLElement) => {
+    const sentence = document.querySelector('[data-sentence]')!;
+    const start = performance.now();
+    const seen = new Set<string | null>();
+    new MutationObserver(() => {
+      if (performance.now() - start < 450) seen.add(sentence.textContent);
+    }).observe(sentence, { subtree: true, childList: true, characterData: true });
+    control.click();
+    await new Promise((resolve) => setTimeout(resolve, 450));
+    return [...seen];
+  });
+  await expect(page.locator('[data-sentence]')).toContainText('kind-worker2 loses power');
+  expect(early.join()).not.toMatch(/silent node|has no power/);
 });
 
 for (const [width, height] of [

@@ -70,7 +70,8 @@ export function Words({
     isScripted,
   );
   const hasNoStepYet = useStore(useSession().story, ({ told }) => told?.beat === -1);
-  const chosen = useBridged(present, isFreePlay && isPlaying && hasNoStepYet && present.voice === 'none');
+  const isStopgap = isPlaying ? present.voice === 'none' : VERDICTS.has(present.voice);
+  const chosen = useBridged(present, isFreePlay && hasNoStepYet && isStopgap);
   const isOpening = useIsOpening();
   const isTelling = useStore(useSession().story, ({ told }) => told !== undefined);
   const said: Said = isOpening ? { voice: 'none' } : chosen;
@@ -115,6 +116,9 @@ export function Words({
   );
 }
 
+/** While the clock is paused, these stand in for a first step that does not come. */
+const VERDICTS: ReadonlySet<Said['voice']> = new Set(['finding', 'health', 'calm']);
+
 /** The first step of a story is usually known within this real time. */
 const BRIDGED_MS = 500;
 
@@ -131,7 +135,8 @@ function useBridged(said: Said, isAwaiting: boolean): Said {
     return () => clearTimeout(timer);
   }, [isAwaiting]);
   if (!isAwaiting) return said;
-  return isOverdue ? { voice: 'picture', words: { lead: TEXT.timePasses, rest: '' } } : last.current;
+  if (!isOverdue) return last.current.voice === 'none' ? said : last.current;
+  return said.voice === 'none' ? { voice: 'picture', words: { lead: TEXT.timePasses, rest: '' } } : said;
 }
 
 const stated = ({ lead, rest }: Situation): ReactNode => (
