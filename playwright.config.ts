@@ -1,21 +1,11 @@
 import { defineConfig, devices } from '@playwright/test';
 import { RETURNING } from './e2e/returning.ts';
-import { launchOptions } from './scripts/run/browser.mjs';
+import { testLaunchOptions } from './scripts/run/browser.mjs';
 import { browserFilter, browserTests, resultsOf } from './scripts/test/suites.ts';
 
 // Not the port of `npm start`: with that still running, the tests would talk to the wrong server.
 const port = Number(process.env.E2E_PORT ?? 4174);
 const origin = `http://127.0.0.1:${port}`;
-
-/**
- * These save a quarter of the CPU time: Chromium emulates no graphics card, and V8 optimises later, because a page lives
- * for seconds. The benchmarks do not use them.
- */
-const LESS_WORK = [
-  '--disable-gpu',
-  '--js-flags=--single-threaded-gc --min-semi-space-size=32 --max-inlined-bytecode-size-cumulative=200 --invocation-count-for-turbofan=30000',
-];
-const browser = launchOptions();
 
 export default defineConfig({
   testDir: 'e2e',
@@ -32,7 +22,7 @@ export default defineConfig({
   use: {
     baseURL: `${origin}/`,
     actionTimeout: 30_000,
-    launchOptions: { ...browser, args: [...browser.args, ...LESS_WORK] },
+    launchOptions: testLaunchOptions(),
     storageState: { cookies: [], origins: [{ origin, localStorage: RETURNING }] },
     // Each has a new profile, for which every test that presents would fetch the whole offline copy.
     serviceWorkers: 'block',

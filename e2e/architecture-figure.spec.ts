@@ -42,7 +42,9 @@ async function skipToAnswer(page: Page): Promise<void> {
   await expect(replay).toBeVisible(SLOW);
 }
 
-test('the page saves its picture for a slide, and its line embeds the figure in an empty page', async ({ page }) => {
+test('the page saves its picture for a slide, and its line embeds the figure in an empty page', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto('learn/architecture.html');
   await expect(page.locator('[data-part="scheduler"]')).toBeVisible(SLOW);
   await button(page, say('architecture-export.title')).click();

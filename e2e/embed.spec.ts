@@ -177,7 +177,7 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
   }).toPass();
 });
 
-test('a lesson comes from another server that allows it', async ({ page }) => {
+test('a lesson comes from another server that allows it', { tag: '@long' }, async ({ page }) => {
   docs = await someHost('/', { pages: { '/mine.yaml': EXAMPLE }, headers: { 'access-control-allow-origin': '*' } });
   await page.goto(`embed.html?lesson=${docs.url}mine.yaml&from=${QUESTION_STOP.name}&autoplay=1`);
   await expect(page.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();

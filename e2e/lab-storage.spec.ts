@@ -95,7 +95,10 @@ test('a command that still runs says so after a reload, until it ends', { tag: '
   await expect(statusOf(button)).toHaveText(WORDS.done);
 });
 
-test('a lab opens in a full storage, and loses no command that has shown its output', async ({ page, publish }) => {
+test('a lab opens in a full storage, and loses no command that has shown its output', { tag: '@long' }, async ({
+  page,
+  publish,
+}) => {
   await beginShortLab(page, publish);
   await untilSaved(page, 'run one');
   // From now on IndexedDB takes nothing, as it does when the reader leaves before a transaction has ended.

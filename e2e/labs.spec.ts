@@ -68,7 +68,10 @@ test('the manual’s lab works on another site, and goes on in its next page', a
   await expect(page.getByText('Contents')).toBeVisible();
 });
 
-test('an editor has the panel until it is left, and its block is done only then', async ({ page, publish }) => {
+test('an editor has the panel until it is left, and its block is done only then', { tag: '@long' }, async ({
+  page,
+  publish,
+}) => {
   const files = {
     '/': sh('nano notes.txt'),
     '/lab.yaml': 'lab: 1\nplaceholders: { of-another-page: shop }\n',

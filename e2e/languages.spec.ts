@@ -137,7 +137,9 @@ for (const language of Object.keys(LANGUAGES))
     }
   });
 
-test('the clues and help are translated, and the puzzle is marked as in English', async ({ page }) => {
+test('the clues and help are translated, and the puzzle is marked as in English', { tag: '@long' }, async ({
+  page,
+}) => {
   const { apps, notes } = outputPhrasesOf('zh');
   const clue = apps['It was not me. I would ask the `baker`.'] as string;
   await page.goto(`learn/first-pod.html?lang=zh#${builtIn('first-pod').stops.length}`);

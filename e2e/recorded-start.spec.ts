@@ -90,7 +90,10 @@ test('the shop has a past, although its run was recorded', { tag: '@long' }, asy
   await expect(node(page, 'kind-worker3', 'Ready')).toBeVisible();
 });
 
-test('a link to a long run shows its picture while the run is replayed', async ({ page, context }) => {
+test('a link to a long run shows its picture while the run is replayed', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('index.html?shop&paused');
   await engineHasTakenOver(page);

@@ -43,7 +43,7 @@ test('a pod offers the same actions on the map, in Apps, in a picture and while 
   expect(await ofPod('apps', true)).toEqual(onMap);
 });
 
-test('the explanation of a part covers no control of the bars', async ({ page }) => {
+test('the explanation of a part covers no control of the bars', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?shop&paused&layers=traffic,components');
   await expect(service(page, 'shop')).toBeVisible();
   const parts = await page.locator('[data-part][data-term]').all();

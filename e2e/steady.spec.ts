@@ -134,9 +134,9 @@ for (const [width, height] of [
   });
 }
 
-test('on a phone an undo moves nothing, a menu leaves its pod in sight, and a ReplicaSet can be selected', async ({
-  page,
-}) => {
+test('on a phone an undo moves nothing, a menu leaves its pod in sight, and a ReplicaSet can be selected', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openThreeTiers(page, '&paused');
   await expect(page.locator(PODS)).toHaveCount(6);

@@ -37,6 +37,15 @@ const BROWSER_ARGS = [
 ];
 
 /**
+ * These save a quarter of the CPU time: Chromium emulates no graphics card, and V8 optimises later, because a page lives
+ * for seconds. The benchmarks do not use them.
+ */
+const LESS_WORK = [
+  '--disable-gpu',
+  '--js-flags=--single-threaded-gc --min-semi-space-size=32 --max-inlined-bytecode-size-cumulative=200 --invocation-count-for-turbofan=30000',
+];
+
+/**
  * The browser to run: its executable, or `undefined` inside `found` when Playwright's own is installed.
  * `found` is false when there is none on this machine.
  */
@@ -76,6 +85,11 @@ function firstOf(commands, places) {
 /** The same, as Playwright's launch options. */
 export function launchOptions() {
   return { executablePath: findBrowser().executablePath, args: BROWSER_ARGS };
+}
+
+/** Launch options for checks that measure no speed. */
+export function testLaunchOptions() {
+  return { ...launchOptions(), args: [...BROWSER_ARGS, ...LESS_WORK] };
 }
 
 function isExecutable(path) {

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { filesOf } from '../../bin/serve.mjs';
-import { launchOptions } from '../run/browser.mjs';
+import { testLaunchOptions } from '../run/browser.mjs';
 import { filesOfLeanSite, filesOfPackage } from './hosted-sizes.mjs';
 import { JOURNEYS } from './size-journeys.mjs';
 
@@ -59,7 +59,7 @@ else {
 }
 
 async function measureAll() {
-  const browser = await chromium.launch(launchOptions());
+  const browser = await chromium.launch(testLaunchOptions());
   const waiting = [...journeys];
   const measured = [];
   const work = async () => {

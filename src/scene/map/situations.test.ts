@@ -61,7 +61,7 @@ const views = await inEachLanguage(async () => (await import('./index.ts')).mapA
 it.each(
   sampleInCi(
     situations.map((one, i) => [i, files[i] ?? 'a random app', one.incidents.map(({ name }) => name), one] as const),
-    6,
+    3,
   ),
 )('situation %i is drawn truly at any moment and size: %s with %j', (i, _app, _incidents, situation) => {
   let before: Scene | undefined;

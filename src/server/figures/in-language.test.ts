@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { cataloguesOf } from '../../../scripts/texts/catalogues.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { languageNamedIn } from '../../model/figures/language.ts';
 import { folderWith } from '../commands/test-command.ts';
 
@@ -46,8 +47,11 @@ it('`render` draws a figure in its language, and names Chinese fonts', () => {
   expect(svg).toContain('Noto Sans CJK SC');
 });
 
-it.each(['check', 'render'])('`%s` reports by line what goes wrong in a translated figure', (command) => {
-  const at = folderWith({ 'figure.yaml': `lang: de\n${WEB}run: kubectl scale deploy/wbe --replicas=2\n` });
-  const { status, stderr } = spawnSync(process.execPath, ['bin/kube-orrery.mjs', command, at('figure.yaml')]);
-  expect([status, String(stderr)]).toEqual([1, expect.stringMatching(/figure\.yaml:3: .*wbe/)]);
-});
+it.each(sampleInCi(['check', 'render'], 1))(
+  '`%s` reports by line what goes wrong in a translated figure',
+  (command) => {
+    const at = folderWith({ 'figure.yaml': `lang: de\n${WEB}run: kubectl scale deploy/wbe --replicas=2\n` });
+    const { status, stderr } = spawnSync(process.execPath, ['bin/kube-orrery.mjs', command, at('figure.yaml')]);
+    expect([status, String(stderr)]).toEqual([1, expect.stringMatching(/figure\.yaml:3: .*wbe/)]);
+  },
+);

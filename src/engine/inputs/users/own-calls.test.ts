@@ -1,6 +1,7 @@
 /** Requests and the diagnosis follow the calls that each pod really has. */
 import { describe, expect, it } from 'vitest';
 import { createCluster, perform, restore, type SimulatedCluster, type UsersSpec } from '../../index.ts';
+import { sampleInCi } from '../../testing/effort.ts';
 
 interface AppOptions {
   readonly image?: string;
@@ -68,7 +69,7 @@ const patchPort = (field: string, value: unknown): string =>
   `kubectl patch service db --type=json -p '${JSON.stringify([{ op: 'replace', path: `/spec/ports/0/${field}`, value }])}'`;
 
 describe('a call that has worked', () => {
-  it.each([
+  const mistakes: [Parameters<typeof app>[1], string, RegExp][] = [
     [env('DB_HOST', 'db'), 'kubectl set env deployment/web DB_HOST=dbb', /Service dbb, which does not exist/],
     [env('DB_HOST', 'db'), 'kubectl set env deployment/web DB_HOST=db.prod', /calls db.prod, where nothing answers/],
     [env('DB_HOST', 'db'), 'kubectl set env deployment/web DB_HOST=localhost', /calls localhost, where nothing/],
@@ -84,7 +85,9 @@ describe('a call that has worked', () => {
       `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","args":["--store=bd:5432"]}]}}}}'`,
       /Service bd, which does not exist/,
     ],
-  ])('fails the requests when it goes wrong: %j, %s', (options, command, finding) => {
+  ];
+
+  it.each(sampleInCi(mistakes, 4))('fails the requests when it goes wrong: %j, %s', (options, command, finding) => {
     const cluster = serving([DB, app('web', options)]);
     expect(percentOf(cluster)).toBe(100);
     expect(servedAfter(cluster, command)).toBe(0);

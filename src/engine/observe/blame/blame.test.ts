@@ -79,7 +79,7 @@ describe('the first finding', () => {
     expect(cluster.run('kubectl get deploy shop -o yaml').text).toMatch(/GREETING/);
   });
 
-  it('blames the edit that a later apply has only repeated', () => {
+  it('blames the edit that a later apply has only repeated', { tags: 'long' }, () => {
     const wrong = SHOP.replace('httpGet: {port: 8080}', 'httpGet: {port: 8081}');
     const cluster = shopAfter([
       { act: 'apply', text: wrong },
@@ -104,7 +104,7 @@ describe('the first finding', () => {
     expect(first?.changes?.map(({ field }) => field)).toEqual(['spec.taints']);
   });
 
-  it('goes back to the last good value of a field that was set wrongly twice', () => {
+  it('goes back to the last good value of a field that was set wrongly twice', { tags: 'long' }, () => {
     const [first] = shopAfter([BAD_IMAGE, 10, BAD_IMAGE.replace('9.9', '9.8'), 20]).diagnose();
     expect(first?.changes).toMatchObject([{ from: 'orrery/shop:1.0', to: 'orrery/shop:9.8' }]);
     expect(first?.repair?.command).toBe('kubectl set image deployment/shop main=orrery/shop:1.0');
@@ -126,14 +126,14 @@ describe('the first finding', () => {
     expect(first?.repair?.acts).toMatchObject([{ act: 'apply' }]);
   });
 
-  it('compares an object that was created again with its predecessor', () => {
+  it('compares an object that was created again with its predecessor', { tags: 'long' }, () => {
     const steps = ['kubectl delete service stock', 3, 'kubectl expose deploy stock --port 80 --target-port 8081', 40];
     expect(shopAfter(steps).diagnose()[0]?.changes).toMatchObject([
       { command: 'kubectl expose', from: '8080', to: '8081' },
     ]);
   });
 
-  it('blames the scaling that has removed a pod which another calls by its name', () => {
+  it('blames the scaling that has removed a pod which another calls by its name', { tags: 'long' }, () => {
     const set = workload('stock', 2)
       .replaceAll('Deployment', 'StatefulSet')
       .replace('replicas:', 'serviceName: db\n  replicas:');
@@ -145,7 +145,7 @@ describe('the first finding', () => {
     );
   });
 
-  it('blames a delay that keeps a probe from beginning', () => {
+  it('blames a delay that keeps a probe from beginning', { tags: 'long' }, () => {
     const [first] = shopAfter([patching({ readinessProbe: { initialDelaySeconds: 5000 } }), 20]).diagnose();
     expect(first?.sentence).toMatch(/^You set readinessProbe.initialDelaySeconds .* has initialDelaySeconds: 5000/);
   });
@@ -174,7 +174,7 @@ describe('two causes', () => {
     ]);
   });
 
-  it('a dead node that takes pods of one app comes before the stuck rollout of another', () => {
+  it('a dead node that takes pods of one app comes before the stuck rollout of another', { tags: 'long' }, () => {
     const cluster = createCluster({ seed: 1, profile: 'ha' });
     const apart = workload('cart', 1).replace(
       'containers:',
@@ -207,7 +207,7 @@ describe('two causes', () => {
     ]);
   });
 
-  it('an address that no pod has yet does no harm, although it is in the template', () => {
+  it('an address that no pod has yet does no harm, although it is in the template', { tags: 'long' }, () => {
     const steps = [BAD_IMAGE, 20, 'kubectl set env deploy/shop STOCK_HOST=stock:81', 20];
     expect(symptomsOf(shopAfter(steps)).flatMap(([, symptoms]) => symptoms)).toEqual([
       'shop cannot finish its rollout',
@@ -224,7 +224,7 @@ describe('two causes', () => {
     expect(second?.sentence).toMatch(/to orrery\/shop:9\.9 .*no effect yet/);
   });
 
-  it('a quota and more replicas are both named if either alone would fit', () => {
+  it('a quota and more replicas are both named if either alone would fit', { tags: 'long' }, () => {
     const quota = [
       'kubectl create quota room --hard=pods=20',
       10,
@@ -234,7 +234,7 @@ describe('two causes', () => {
     expect(first?.changes?.map(({ field }) => field)).toEqual(['spec.hard.pods', 'spec.replicas']);
   });
 
-  it('both lost members of etcd are named, and reads fail too', () => {
+  it('both lost members of etcd are named, and reads fail too', { tags: 'long' }, () => {
     const cluster = createCluster({ seed: 1, profile: 'ha' });
     for (const target of ['kind-control-plane2', 'kind-control-plane3'])
       cluster.inject({ kind: 'node-power-off', target });
@@ -257,7 +257,7 @@ it('keeps the time limit of an outlook while a fault is still to end', () => {
   expect(first?.outlook?.sentence).toBe('Kubernetes will not fix this by itself in the next 10 min.');
 });
 
-it('says that a large cluster has no experiments', () => {
+it('says that a large cluster has no experiments', { tags: 'long' }, () => {
   const [first] = shopAfter([BAD_IMAGE, 20], { workers: 70 }).diagnose();
   expect(first?.changes).toBeUndefined();
   expect(first?.sentence).toMatch(/too large for the experiments/);

@@ -61,7 +61,7 @@ const LAYOUTS = sampleInCi(
     ['nftables', '1.35'],
     ['nftables', '1.36'],
   ] as const,
-  2,
+  1,
 );
 const MODES = LAYOUTS.map(([mode, version]) => [mode, whyNot(mode), version] as const);
 const [skipped, need] = MODES.find(([, missing]) => missing !== undefined) ?? [];

@@ -95,7 +95,7 @@ describe('connecting', () => {
     });
   });
 
-  it('reaches into another namespace', () => {
+  it('reaches into another namespace', { tags: 'long' }, () => {
     const { cluster, state, doing, pods } = built('web');
     cluster.run('kubectl create namespace team');
     cluster.run('kubectl create deployment 2048.game -n team --image=nginx');
@@ -125,7 +125,7 @@ it.each([
   expect(trouble()).toBeUndefined();
 });
 
-it('an autoscaler brings its metrics, and a probe can be added and removed', () => {
+it('an autoscaler brings its metrics, and a probe can be added and removed', { tags: 'long' }, () => {
   const { state, doing, offer, pods } = built('web');
   doing(offer(WEB, 'livenessProbe'));
   doing(offer(WEB, 'readinessProbe'));
@@ -164,7 +164,9 @@ it('a new version says so when it keeps the image', () => {
   expect(offer('StatefulSet/default/db', 'release').label).toBe('New version (same image)');
 });
 
-it('suggests a drill while all works, and the cause and the end of a back-off once something fails', () => {
+it('suggests a drill while all works, and the cause and the end of a back-off once something fails', {
+  tags: 'long',
+}, () => {
   const { cluster, state, doing, pods } = built('web', 'api', 'api', 'api');
   const query = vi.fn().mockReturnValue(new Promise(() => {}));
   const session = { ...createTestSession({ query }), mirror: state };

@@ -56,27 +56,30 @@ function visit(recorded?: RecordedVisit, bookmark?: Bookmark) {
   return { tour, comesTo, plug };
 }
 
-it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the plug of %s', async (node) => {
-  const { tour, plug } = visit(recording);
-  plug(node);
-  const recorded = tour.store.getState().shown as Session;
-  expect(recorded).not.toBe(live);
-  expect(outageOf(recorded.mirror).unnoticed).toEqual([node]);
-  await tour.settled;
-  expect(tour.store.getState()).toMatchObject({ step: 'cut', shown: live });
-  const last = recording.cuts[node]?.at(-1)?.frame;
-  live.source.pause();
-  await live.source.query({ ask: 'call', service: 'run', name: 'pass', given: last?.now ?? 0 });
-  const [theirs, ours] = [recorded, live].map(({ mirror }) =>
-    mirror.podsOnNode(node).filter((key) => key.includes('/shop-')),
-  );
-  expect(ours).toEqual(theirs);
-  const untilEnd = (seconds: readonly { at: number }[] = []) =>
-    seconds.filter(({ at }) => at < (last?.now ?? 0) - 5_000);
-  expect(untilEnd(live.mirror.users[0]?.seconds)).toMatchObject(
-    untilEnd(last?.users?.[0]?.seconds).map(({ meanMs: _mean, ...tally }: { at: number; meanMs?: number }) => tally),
-  );
-});
+it.each(sampleInCi([ONE, TWO, THREE], 1))(
+  'the engine goes on where the recording is after the plug of %s',
+  async (node) => {
+    const { tour, plug } = visit(recording);
+    plug(node);
+    const recorded = tour.store.getState().shown as Session;
+    expect(recorded).not.toBe(live);
+    expect(outageOf(recorded.mirror).unnoticed).toEqual([node]);
+    await tour.settled;
+    expect(tour.store.getState()).toMatchObject({ step: 'cut', shown: live });
+    const last = recording.cuts[node]?.at(-1)?.frame;
+    live.source.pause();
+    await live.source.query({ ask: 'call', service: 'run', name: 'pass', given: last?.now ?? 0 });
+    const [theirs, ours] = [recorded, live].map(({ mirror }) =>
+      mirror.podsOnNode(node).filter((key) => key.includes('/shop-')),
+    );
+    expect(ours).toEqual(theirs);
+    const untilEnd = (seconds: readonly { at: number }[] = []) =>
+      seconds.filter(({ at }) => at < (last?.now ?? 0) - 5_000);
+    expect(untilEnd(live.mirror.users[0]?.seconds)).toMatchObject(
+      untilEnd(last?.users?.[0]?.seconds).map(({ meanMs: _mean, ...tally }: { at: number; meanMs?: number }) => tally),
+    );
+  },
+);
 
 /** What the words of each step take for granted. `rules` are the lines on each working node. */
 const UNNOTICED = { unnoticed: 1, endpoints: 3, rules: [3, 3], running: 2 };
@@ -201,7 +204,7 @@ it('steps aside for a second plug before the engine is there, and goes back to t
   }
 });
 
-it.each(sampleInCi(['cut', 'endpoint', 'placed'] as const, 2))('resumes at a bookmark of the step %s', async (step) => {
+it.each(sampleInCi(['endpoint', 'cut', 'placed'] as const, 1))('resumes at a bookmark of the step %s', async (step) => {
   const bookmark = { step, cut: { node: TWO, at: 19_000 } };
   const { tour, comesTo } = visit(recording, bookmark);
   const passed = new Set([tour.store.getState().step]);

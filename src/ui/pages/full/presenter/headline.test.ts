@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createWorkerSource } from '../../../../client/client.ts';
 import type { LineListeners } from '../../../../client/engine-connection.ts';
+import { sampleInCi } from '../../../../engine/testing/effort.ts';
 // It brings all parts of the engine, whose download would take real time.
 import '../../../../engine/index.ts';
 import type { ToWorker } from '../../../../model/channel/messages.ts';
@@ -120,7 +121,7 @@ afterEach(() => {
   vi.clearAllTimers();
 });
 
-it.each(['Without the controller manager', 'Without the scheduler'])(
+it.each(sampleInCi(['Without the controller manager', 'Without the scheduler'], 1))(
   'a detour from "%s" opens on the finding',
   async (stop) => {
     await leave(LECTURE, stop);
@@ -161,7 +162,7 @@ it('End reaches the answer also if it is pressed before the story and the answer
   expect(seen).not.toContain('nodes-silent');
 });
 
-it('End goes straight to the answer, without the last step', async () => {
+it('End goes straight to the answer, without the last step', { tags: 'long' }, async () => {
   await leave(LECTURE, 'A pod is deleted');
   await type(`kubectl label pod ${shopPod()} app=other --overwrite`);
   await headlines(2);
@@ -169,7 +170,7 @@ it('End goes straight to the answer, without the last step', async () => {
   const seen = await headlines(15, true);
   expect(seen.at(-1)).toBe('answer');
   expect(seen).not.toContain('pods-ready');
-}, 120_000);
+});
 
 const view = (): string => session.view.getState().address;
 

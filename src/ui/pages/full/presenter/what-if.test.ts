@@ -139,7 +139,7 @@ it.each([
   },
 );
 
-it('the users of any lesson follow the calls in free play after it', async () => {
+it('the users of any lesson follow the calls in free play after it', { tags: 'long' }, async () => {
   await openShop(LESSON.cluster, [STOP_DB, 'sleep 20']);
   leaveForFreePlay(session);
   await call(session, 'run', 'pass', session.mirror.now + 2_000);
@@ -159,7 +159,7 @@ it('the users of a stop follow the calls in a detour, and only there', async () 
   expect(session.mirror.users.map(({ spec }) => spec.followsCalls)).toEqual([undefined]);
 });
 
-it('a real client reads a stop without moving it, and its write begins a detour', async () => {
+it('a real client reads a stop without moving it, and its write begins a detour', { tags: 'long' }, async () => {
   const path = '/api/v1/namespaces/default/configmaps';
   const ask = (id: number, request: RestRequest): Promise<unknown> =>
     new Promise((resolve) => {

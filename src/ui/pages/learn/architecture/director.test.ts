@@ -71,7 +71,9 @@ test.each(
   expect([pods(), session.mirror.faults.length]).toEqual([2, 0]);
 });
 
-test('an action takes over from a demo and gets its answer, and the next demo begins at rest', async () => {
+test('an action takes over from a demo and gets its answer, and the next demo begins at rest', {
+  tags: 'long',
+}, async () => {
   await director.show('stop', 'scheduler', 'nothing');
   await until(() => lesson().phase === 'reached');
   await act(SCALE);
