@@ -17,13 +17,18 @@ export interface LastAct {
 
 export const lastActStore = perSession(
   () => createImmerStore<{ readonly last?: LastAct; readonly pointed?: string }>({}),
-  // After an undo, or in another run, it has not happened. But a click in the past begins its own branch.
-  (session) =>
+  (session) => {
+    // After an undo, or in another run, it has not happened. But a click in the past begins its own branch.
     session.past.subscribe(({ view }, before) => {
       if (view?.current === before.view?.current) return;
       if (!branching(session).isAwaited) show(session);
       branching(session).isAwaited = false;
-    }),
+    });
+    // The bar has room for one of them, so the command gives way to a newer remark such as "The link is copied".
+    session.said.subscribe(({ text }) => {
+      if (text !== undefined) show(session);
+    });
+  },
 );
 
 const branching = perSession(() => ({ isAwaited: false }));
