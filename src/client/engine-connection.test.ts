@@ -66,3 +66,10 @@ it('replaces one that cannot start, and the next one hears what was said', () =>
   script.onerror?.('');
   expect(listeners.missing).toHaveBeenCalledExactlyOnceWith('the engine could not be loaded');
 });
+
+it('does not replace one that fails because it is ended while it starts', () => {
+  openLine(listeners).close();
+  SomeWorker.made[0]?.onerror?.({ message: 'the script was not loaded' });
+  expect(SomeWorker.made).toMatchObject([{ isThere: false }]);
+  expect(listeners.fallback).not.toHaveBeenCalled();
+});

@@ -68,7 +68,11 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
       said?.push(message);
       line?.post(message);
     },
-    close: () => line?.close(),
+    close: () => {
+      // A worker that is ended while it starts may report an error, and no other engine should then take its place.
+      said = undefined;
+      line?.close();
+    },
   };
 }
 
