@@ -78,7 +78,7 @@ test('with three tiers and a dead node, the bars take 160 px and have 17 control
   expect((await health.boundingBox())!.height).toBeLessThan(30);
 });
 
-test('in a paused cluster, no finding flashes up before the first step', async ({ page }) => {
+test('in a paused cluster, no finding flashes up before the first step', { tag: '@long' }, async ({ page }) => {
   await openThreeTiers(page);
   await untilDrawn(page);
   // A slow machine only shows fewer sentences in this time.

@@ -8,7 +8,7 @@ import { like, say } from './words.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('a small app is built by clicking alone, and Undo takes back a whole form', async ({ page }) => {
+test('a small app is built by clicking alone, and Undo takes back a whole form', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('index.html?seed=1&paused');
   const dialog = page.getByRole('dialog');
@@ -65,7 +65,7 @@ test('a small app is built by clicking alone, and Undo takes back a whole form',
   await expect(button(page, /shop-secret/)).toHaveCount(0);
 });
 
-test('a Deployment and its Service are created without typing a manifest', { tag: '@long' }, async ({ page }) => {
+test('a Deployment and its Service are created without typing a manifest', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
   const dialog = page.getByRole('dialog');
   const apply = async (): Promise<void> => {

@@ -45,7 +45,9 @@ test('the page names a cause two calls away, says that it stays, and repairs it'
   await expect(button(upperBar(page), say('health.allWell'))).toBeVisible();
 });
 
-test('the bar has two lines for a finding, and Repair beside it on every screen', async ({ page }) => {
+test('the bar has two lines for a finding, and Repair beside it on every screen', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openBrokenShop(page);
   const repair = button(page, pattern`^${say('health.repair')}$`);
@@ -61,7 +63,7 @@ test('the bar has two lines for a finding, and Repair beside it on every screen'
   await expect(button(upperBar(page), say('health.allWell'))).toBeVisible();
 });
 
-test('"Why?" of a healthy pod begins with why its node won', { tag: '@long' }, async ({ page }) => {
+test('"Why?" of a healthy pod begins with why its node won', async ({ page }) => {
   await page.goto('index.html?seed=1');
   await deployAndPause(page);
   await readyPod(page, 'web-').first().click();

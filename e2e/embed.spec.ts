@@ -144,7 +144,7 @@ test('one embed at a time has an engine, each keeps its place, and acts need per
   await expect(one.locator('[data-stage]')).toContainText(APPLIED);
 });
 
-test("the element plays an author's lesson, follows the theme, and is driven by its page", async ({
+test("the element plays an author's lesson, follows the theme, and is driven by its page", { tag: '@long' }, async ({
   page,
   baseURL,
 }) => {

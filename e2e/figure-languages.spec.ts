@@ -34,7 +34,9 @@ async function expectLanguages(figures: Locator): Promise<void> {
   expect(await figures.page().evaluate(() => 'translation' in globalThis)).toBe(false);
 }
 
-test('each figure of a page has its own language, also in its exports and in Orrery', async ({ page }) => {
+test('each figure of a page has its own language, also in its exports and in Orrery', { tag: '@long' }, async ({
+  page,
+}) => {
   const figures = await openFigures(page, LANGUAGES);
   await expectLanguages(figures);
   const chinese = figures.first();
@@ -53,7 +55,7 @@ test('each figure of a page has its own language, also in its exports and in Orr
   expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/Noto Sans CJK SC.*[\u4e00-\u9fff]/s);
 });
 
-test('figures keep their languages where a policy forbids workers', { tag: '@long' }, async ({ page }) => {
+test('figures keep their languages where a policy forbids workers', async ({ page }) => {
   const policy = `default-src 'none'; script-src ${orrery.url}; worker-src 'none'`;
   await expectLanguages(await openFigures(page, LANGUAGES, { 'content-security-policy': policy }));
 });

@@ -33,9 +33,9 @@ async function openShop(page: Page, options = ''): Promise<void> {
   await expect(served(page, 100)).toBeVisible();
 }
 
-test('three connected tiers with users take twelve clicks and drags, and Ctrl-Z undoes a drag whole', {
-  tag: '@long',
-}, async ({ page }) => {
+test('three connected tiers with users take twelve clicks and drags, and Ctrl-Z undoes a drag whole', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('index.html?view=map&layers=traffic&paused');
   const tiers = { web: 'Deployment/default/web', api: 'Deployment/default/api', db: 'StatefulSet/default/db' };
@@ -66,7 +66,9 @@ test('three connected tiers with users take twelve clicks and drags, and Ctrl-Z 
   await expect(service(page, 'web', 3)).toBeVisible();
 });
 
-test('a broken version is named at rest and repaired, and the map keeps its room', async ({ page }) => {
+test('a broken version is named at rest and repaired, and the map keeps its room', { tag: '@long' }, async ({
+  page,
+}) => {
   await openShop(page);
   await ready(page, 'shop', 3).click();
   await expect(details(page)).toBeHidden();

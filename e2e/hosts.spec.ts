@@ -94,7 +94,9 @@ test("in the reader's own run what they type is fetched at once, also after a re
 });
 
 for (const path of ['index.html', 'learn/index.html'])
-  test(`${path} asks before it fetches a lesson from another server`, async ({ page }) => {
+  test(`${path} asks before it fetches a lesson from another server`, {
+    tag: path === 'index.html' ? [] : '@long',
+  }, async ({ page }) => {
     const { host, asked, close } = await otherServer();
     await page.goto(`${path}?lesson=http://${host}/mine.yaml`);
     await expect(page.getByRole('dialog')).toContainText(`http://${host}/mine.yaml`);

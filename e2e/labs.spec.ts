@@ -253,7 +253,7 @@ sleep 5`;
   });
 });
 
-test('an answer has its chain, and a finding its repair, and the saved lab keeps all work', async ({
+test('an answer has its chain, and a finding its repair, and the saved lab keeps all work', { tag: '@long' }, async ({
   page,
   publish,
 }) => {

@@ -125,7 +125,7 @@ test('text that overlaps is found, unless a panel hides it or it is scrolled awa
 });
 
 for (const language of Object.keys(LANGUAGES))
-  test(`no text is cut or overlaps in ${language}`, { tag: language === 'zh' ? [] : '@long' }, async ({ page }) => {
+  test(`no text is cut or overlaps in ${language}`, { tag: '@long' }, async ({ page }) => {
     const flaws = async (): Promise<string[]> => [...(await cutText(page)), ...(await overlappingText(page))];
     for (const [address, drawn] of PAGES) {
       await page.setViewportSize({ width: 1280, height: 720 });

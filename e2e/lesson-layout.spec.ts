@@ -29,7 +29,7 @@ test('a challenge keeps its divider when a wide table is printed, and has no sma
   expect(await textBelow(page, 15)).toEqual([]);
 });
 
-test('Continue opens only with the conclusion of its stop', async ({ page }) => {
+test('Continue opens only with the conclusion of its stop', { tag: '@long' }, async ({ page }) => {
   const conclusion = stopAt(builtIn('deployments'), 1).say;
   await page.goto('learn/deployments.html#1');
   const apply = button(page, pattern`^${say('tasks.file.apply')}`);
@@ -99,9 +99,7 @@ test.describe('on a phone', () => {
     expect(await overlap(terminals, button(page, pattern`^${say('terminal.words.enter')}$`))).toBe(false);
   });
 
-  test('the editor shows a whole Deployment while the reader writes, below the task', { tag: '@long' }, async ({
-    page,
-  }) => {
+  test('the editor shows a whole Deployment while the reader writes, below the task', async ({ page }) => {
     await page.goto('learn/deployments.html#1');
     await page.getByRole('tab', { name: 'shop.yaml' }).tap();
     const lines = page.getByRole('textbox', { name: like('tasks.file.editor') }).locator('.cm-line');

@@ -11,9 +11,9 @@ async function expectLayer(page: Page, name: string, checked: boolean): Promise<
   await page.keyboard.press('Escape');
 }
 
-test('the map has a table, prints a node’s rules, and keeps its layers through a close-up and a reload', async ({
-  page,
-}) => {
+test('the map has a table, prints a node’s rules, and keeps its layers through a close-up and a reload', {
+  tag: '@long',
+}, async ({ page }) => {
   await openCluster(page);
   await deployAndPause(page);
   const row = page.getByRole('table', { name: say('map.table.caption') }).getByRole('row', { name: /^Deployment web/ });
@@ -36,9 +36,7 @@ test('the map has a table, prints a node’s rules, and keeps its layers through
   await expect(page.getByRole('region', { name: say('rules.views.text') })).toContainText(/default\/web.* -j DNAT/);
 });
 
-test('the map has the control plane before any story, and a long one scrolls under its nodes', {
-  tag: '@long',
-}, async ({ page }) => {
+test('the map has the control plane before any story, and a long one scrolls under its nodes', async ({ page }) => {
   await page.goto('index.html?view=map');
   await expectLayer(page, 'components', true);
   await expect(apiServer(page)).toBeVisible();

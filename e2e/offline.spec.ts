@@ -77,9 +77,9 @@ test('a lesson that was opened in German opens in German without its server', { 
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 });
 
-test('the whole copy says that it has failed, and then that it is ready, and has no other language', async ({
-  page,
-}) => {
+test('the whole copy says that it has failed, and then that it is ready, and has no other language', {
+  tag: '@long',
+}, async ({ page }) => {
   const { folder, host } = await deployedSite();
   await asReturning(page);
   await page.goto(`${host.url}?paused`);
@@ -97,7 +97,7 @@ test('the whole copy says that it has failed, and then that it is ready, and has
   await expect(page.getByRole('heading', { level: 1 })).toContainText('etcd');
 });
 
-test('presenting fetches the whole copy in the reader’s language', { tag: '@long' }, async ({ page }) => {
+test('presenting fetches the whole copy in the reader’s language', async ({ page }) => {
   await asReturning(page);
   await page.goto('index.html?paused&lang=de');
   await button(upperBar(page), say('commands.present', {}, 'de')).click();

@@ -49,7 +49,7 @@ async function compose(page: Page, command: string): Promise<void> {
     await words.getByRole('button', { name, exact: true }).tap();
 }
 
-test('the first lesson needs no typing, and shows the effect of each command', async ({ page }) => {
+test('the first lesson needs no typing, and shows the effect of each command', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/first-pod.html#1');
   await expect(page.getByRole('banner')).toContainText(like('learn.place.basics', { place: 1 }));
   await button(page, RUN).tap();
@@ -165,7 +165,7 @@ test('an example is inserted and adapted, and a file that is refused stays in si
   await expectPicture(page);
 });
 
-test('a tap just beside a button of the picture presses it', { tag: '@long' }, async ({ page }) => {
+test('a tap just beside a button of the picture presses it', async ({ page }) => {
   await page.goto('learn/deployments.html#2');
   const more = page.locator('[data-part^="scale-up/"]');
   await more.tap({ trial: true });

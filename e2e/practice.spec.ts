@@ -22,9 +22,9 @@ function fixRandomNumbers(): void {
   };
 }
 
-test('an attempt keeps its seed across a reload, shows its cause when it is solved, and the next has another', {
-  tag: '@long',
-}, async ({ page }) => {
+test('an attempt keeps its seed across a reload, shows its cause when it is solved, and the next has another', async ({
+  page,
+}) => {
   await page.addInitScript(fixRandomNumbers);
   await page.goto('learn/nothing-rolls-out.html#1');
   await kept(page, '"moves":0');
@@ -50,7 +50,9 @@ test('an attempt keeps its seed across a reload, shows its cause when it is solv
   await expect(commandLine(page)).toBeVisible();
 });
 
-test('an exam keeps its clock and its flags across a reload, and is marked when the time is up', async ({ page }) => {
+test('an exam keeps its clock and its flags across a reload, and is marked when the time is up', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.goto('learn/ckad-practice.html?seed=1#1');
   // The terminal takes the focus for a moment when it opens.
   await expect(page.getByRole('log')).toContainText('alias k=kubectl', { timeout: 90_000 });

@@ -212,7 +212,9 @@ test.describe('from the back row', () => {
     await expect(tools).toContainText(say('app/presenter.paused'));
   });
 
-  test('a detour keeps its picture below the terminal, waits after a step back, and ends last', async ({ page }) => {
+  test('a detour keeps its picture below the terminal, waits after a step back, and ends last', {
+    tag: '@long',
+  }, async ({ page }) => {
     test.slow();
     const { name, view = '' } = stopAt(LECTURE, 15);
     const pods = page.locator('[data-part^="Pod/default/shop"]');

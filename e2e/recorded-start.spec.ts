@@ -162,7 +162,9 @@ test('the button that goes forward stays under the pointer while steps are liste
   expect(await skip.boundingBox()).toEqual(place);
 });
 
-test('a lesson shows its picture before its engine is there, and the stage then takes its place', async ({ page }) => {
+test('a lesson shows its picture before its engine is there, and the stage then takes its place', {
+  tag: '@long',
+}, async ({ page }) => {
   const { release } = await hold(page, /engine\.worker/);
   await page.goto('learn/services.html#1');
   const still = page.locator('[data-still]');

@@ -24,7 +24,9 @@ async function offers(page: Page): Promise<string[][]> {
   return [first, all];
 }
 
-test('a pod offers the same actions on the map, in Apps, in a picture and while presenting', async ({ page }) => {
+test('a pod offers the same actions on the map, in Apps, in a picture and while presenting', { tag: '@long' }, async ({
+  page,
+}) => {
   const ofPod = async (view: string, isPresented = false): Promise<string[][]> => {
     await page.goto(`index.html?shop&paused&view=${view}`);
     const pod = object(page, 'Pod', 'shop-').first();

@@ -96,7 +96,7 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await expect(users(page, say('scene.users.called', { whom: 'Service web' }))).toBeVisible();
 });
 
-test('things are grabbed: the scale buttons, a wire, a cut', async ({ page }) => {
+test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, async ({ page }) => {
   await deploy(page);
   await play(page);
   await webWith(page, 3).click();
@@ -138,9 +138,7 @@ test.describe('with motion', () => {
     await expect.poll(states).toEqual(['running']);
   });
 
-  test('requests that set off together share an end, and each vanishes when it arrives', { tag: '@long' }, async ({
-    page,
-  }) => {
+  test('requests that set off together share an end, and each vanishes when it arrives', async ({ page }) => {
     await page.goto('index.html?shop');
     const opacities = (): Promise<string[] | undefined> =>
       page.locator('[data-beads] > div').evaluateAll((beads) => {

@@ -121,7 +121,7 @@ describe('view: architecture', () => {
     expect(frames.at(-1)?.caption).toBe(TEXT.worked['kube-proxy']);
   });
 
-  test('the author’s words are in the picture, on the buttons and in the sentences', () => {
+  test('the author’s words are in the picture, on the buttons and in the sentences', { tags: 'long' }, () => {
     const words = '{ kubelet: agent, kind-worker2: node-b, "What if it stops?": Break it }';
     const figure = figureOf(`view: architecture\nwords: ${words}`);
     const { says, stop } = figure.parts?.find(({ id }) => id === 'kubelet') ?? {};

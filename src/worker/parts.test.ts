@@ -304,8 +304,9 @@ describe('parts that are loaded when they are missed', () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });
 
-  it.each(sampleInCi(['basics/volumes', 'basics/ingress', 'basics/rbac'], 1))(
+  it.each(['basics/volumes', 'basics/ingress', 'basics/rbac'])(
     'give the same stops in the lesson %s',
+    { tags: 'long' },
     async (name) => {
       const { lesson } = readLesson(
         readFileSync(new URL(`../lessons/course/${name}.yaml`, import.meta.url), 'utf8'),

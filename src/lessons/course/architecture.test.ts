@@ -7,14 +7,14 @@ import type { ClusterOptions } from '../../model/cluster.ts';
 import { Performer, performerInCopy, stepHostOf } from '../../runs/steps/performer.ts';
 import { ALL_AT_WORK, CLUSTER, type Demo, demosFor, USERS } from './architecture.ts';
 
-const SMALLEST: ClusterOptions = { seed: 1, workers: 1 };
 const OTHERS: ClusterOptions[] = [
+  { seed: 1, workers: 1 },
   { seed: 2, workers: 4, etcdMembers: 5 },
   { seed: 3, workers: 2, etcdMembers: 2 },
   { seed: 4, workers: 3, profile: 'ha' },
 ];
 
-describe.each([CLUSTER, SMALLEST, ...bySuite({ ci: [], long: OTHERS })])('the demos in the cluster %j', (options) => {
+describe.each([CLUSTER, ...bySuite({ ci: [], long: OTHERS })])('the demos in the cluster %j', (options) => {
   test('come true, and only the loss of a pod’s place in the Service hurts the users', () => {
     const { parts, setUp, atWork, stopped, nodeDies } = demosFor(options);
     const cluster = createCluster(options);

@@ -4,6 +4,7 @@
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { continueFrom } from '../../engine/index.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import type { Stop } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
@@ -67,7 +68,9 @@ const FIRST_FINDINGS: Readonly<Record<string, RegExp | undefined>> = {
   'wrong-port': /kubelet on \S+ is running.*:6553/,
 };
 
-it.each(lessonPaths().filter((path) => path.includes('/challenges/')))('the diagnosis of %s', (path) => {
+const CHALLENGES = lessonPaths().filter((path) => path.includes('/challenges/'));
+
+it.each(sampleInCi(CHALLENGES, 12))('the diagnosis of %s', (path) => {
   const lesson = lessonAt(path);
   const cluster = clusterFor(lesson);
   const stop = lesson.stops[0] as Stop;

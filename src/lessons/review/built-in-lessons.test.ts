@@ -14,7 +14,7 @@ const marked = lessonPaths().filter((path) =>
   lessonAt(path).stops.some(({ tasks, goal, exam }) => tasks ?? goal ?? exam),
 );
 
-it.each(sampleInCi(marked, 3))('no wrong fix passes in %s', { timeout: 600_000 }, (path) => {
+it.each(sampleInCi(marked, 1))('no wrong fix passes in %s', { timeout: 600_000 }, (path) => {
   const { doubts, end } = reviewOf({ lesson: lessonAt(path), triesFixes: true });
   expect([end, doubts.map(textOfDoubt)]).toEqual([undefined, []]);
 });

@@ -52,7 +52,7 @@ it.each(sampleInCi(['kubectl get pods -A', 'helm template c > /dev/null'], 1))(
   },
 );
 
-it('work is counted alike with and without caches, and grows in proportion to the pods', () => {
+it('work is counted alike with and without caches, and grows in proportion to the pods', { tags: 'long' }, () => {
   const workOf = (replicas: number): number => {
     const before = workDone();
     const wait = '{ wait: { pods: app=web, count: COUNT } }'.replace('COUNT', String(replicas));
@@ -62,4 +62,4 @@ it('work is counted alike with and without caches, and grows in proportion to th
   const first = workOf(400);
   expect(workOf(400)).toBe(first);
   expect(workOf(1_600)).toBeLessThan(5 * first);
-}, 60_000);
+});

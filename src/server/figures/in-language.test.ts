@@ -24,7 +24,7 @@ it.each([
   expect(languageNamedIn(text)).toBe(code);
 });
 
-it('a site has figures in several languages, and its lean copy has those languages', () => {
+it('a site has figures in several languages, and its lean copy has those languages', { tags: 'long' }, () => {
   const blocks = ['lang: zh-CN\n', '', 'lang: de\n'].map((line) => `<pre class="orrery">${line}${WEB}</pre>`);
   const at = folderWith({ 'index.html': `<!doctype html><title>Docs</title>${blocks.join('')}` });
   orrery('figures', at('.'), '--lean');

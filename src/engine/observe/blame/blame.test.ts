@@ -59,7 +59,7 @@ describe('the first finding', () => {
     expect(cluster.diagnose()[0]?.repair?.command).toContain('kubectl patch service/stock');
   });
 
-  it('names one field of several, with both values, and its repair keeps the others', () => {
+  it('names one field of several, with both values, and its repair keeps the others', { tags: 'long' }, () => {
     const edit = patching({
       env: [{ name: 'GREETING', value: 'hi' }],
       resources: { limits: { cpu: '1', memory: '4Mi' } },

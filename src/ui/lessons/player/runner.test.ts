@@ -58,7 +58,7 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
   expect((await run(session)).digest).toBe(digest);
 });
 
-it('pausing stops a stop in the middle of its motion, and playing lets it go on', async () => {
+it('pausing stops a stop in the middle of its motion, and playing lets it go on', { tags: 'long' }, async () => {
   const now = (): number => session.playback.getState().frameNow;
   const rest = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   reducedMotion.matches = false;

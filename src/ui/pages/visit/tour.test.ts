@@ -142,8 +142,9 @@ it('adds one component at a time, until the last step shows the rest', () => {
     expect(componentsAt(step) - componentsAt(STEPS[i] as Step)).toBeLessThan(2);
 });
 
-it.each(sampleInCi([1, 2, 3], 1))(
+it.each([1, 2, 3])(
   'says only what is true and reaches its end, with random plugs and Back (seed %i)',
+  { tags: 'long' },
   async (seed) => {
     const dice = fc.sample(fc.noBias(fc.nat(599)), { seed, numRuns: 2_000 });
     const roll = (sides: number): number => (dice.pop() as number) % sides;
@@ -188,7 +189,6 @@ it.each(sampleInCi([1, 2, 3], 1))(
     await tour.leave();
     expect(outageOf(live.mirror).running).toBe(3);
   },
-  240_000,
 );
 
 it('steps aside for a second plug before the engine is there, and goes back to the start', async () => {

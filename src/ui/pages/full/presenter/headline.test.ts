@@ -174,7 +174,9 @@ it('End goes straight to the answer, without the last step', { tags: 'long' }, a
 
 const view = (): string => session.view.getState().address;
 
-it('a picture stays through a read after its answer, and gives way to the plain cluster first', async () => {
+it('a picture stays through a read after its answer, and gives way to the plain cluster first', {
+  tags: 'long',
+}, async () => {
   await leave(LECTURE, 'A pod is deleted');
   const own = view();
   await type(`kubectl label pod ${shopPod()} app=other --overwrite`);
@@ -185,4 +187,4 @@ it('a picture stays through a read after its answer, and gives way to the plain 
   await type('kubectl delete deployment shop');
   await headlines(10);
   expect([view(), session.direction.getState().only]).toEqual([PLAIN_CLUSTER.address, PLAIN_CLUSTER.only]);
-}, 120_000);
+});

@@ -130,5 +130,5 @@ describe.each<Start>([
     start = open();
   });
 
-  it.each(sampleInCi(questions, 2))('what if $whatIf', (question) => ask(start, question));
+  it.each(sampleInCi(questions, 1))('what if $whatIf', (question) => ask(start, question));
 });

@@ -146,7 +146,7 @@ it('the users of any lesson follow the calls in free play after it', { tags: 'lo
   expect(session.mirror.users).toMatchObject([{ spec: { perSecond: 5 }, served: { percent: 0 } }]);
 });
 
-it('the users of a stop follow the calls in a detour, and only there', async () => {
+it('the users of a stop follow the calls in a detour, and only there', { tags: 'long' }, async () => {
   await openShop();
   const before = await standing();
   await beginDetour(session);

@@ -109,7 +109,7 @@ function adviceOnSlips(path: string): Advised[] {
   return found;
 }
 
-it.each(sampleInCi(PATHS, 4))(
+it.each(sampleInCi(PATHS, 1))(
   'a slip in a task of %s is named',
   (path) => {
     const all = adviceOnSlips(`src/lessons/course/${path}.yaml`);
