@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
 import { button } from './locators.ts';
+import { isShortened } from './shortened.ts';
 import { STRICT, someHost } from './some-host.ts';
 import { say } from './words.ts';
 
@@ -13,7 +14,9 @@ const sentenceIn = (page: Page): Locator => page.getByRole('status').first();
 const pods = (page: Page): Locator => page.locator('[data-part^="Pod/"]');
 const SLOW = { timeout: 90_000 };
 
-test('the architecture plays a demo to its answer, and the reader takes over and starts over', async ({ page }) => {
+test('the architecture plays a demo to its answer, and the reader takes over and starts over', {
+  tag: '@shortened',
+}, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('learn/architecture.html#scheduler');
@@ -31,6 +34,7 @@ test('the architecture plays a demo to its answer, and the reader takes over and
   await control(page, 'previous').click();
   await expect(sentence).toHaveText(say('architecture.stopped.scheduler'));
 
+  if (isShortened()) return;
   // The demo's scheduler stays down, and the reader stops the API server too.
   await part(page, 'switch/apiserver').click();
   await expect(button(page, say('architecture.startAll'))).toBeVisible();

@@ -3,6 +3,7 @@ import { findings } from './findings.ts';
 import { asReturning } from './free-play.ts';
 import { button } from './locators.ts';
 import { test } from './own-server.ts';
+import { isShortened } from './shortened.ts';
 import { pattern, say } from './words.ts';
 
 const lessonIn = (view: string) => `lesson: 1
@@ -27,7 +28,7 @@ const pod = (page: Pick<Page, 'locator'>) => page.locator('[data-part="Pod/defau
 
 for (const view of ['machines', 'idea/cluster'])
   test(`a lesson on the wall (${view}), its notes in a second window, and a student who follows and answers`, {
-    tag: view === 'machines' ? [] : '@long',
+    tag: view === 'machines' ? '@shortened' : ['@shortened', '@long'],
   }, async ({ page: wall, context, own }) => {
     await asReturning(wall);
     await wall.goto(own.url);
@@ -60,6 +61,7 @@ for (const view of ['machines', 'idea/cluster'])
     await expect(button(notes, 'It names a node')).toContainText(say('teach/poll.share', { percent: 50, count: 1 }));
     await expect(button(student, 'It names a node')).not.toContainText('%');
 
+    if (isShortened()) return;
     await button(student, say('teach/student.explore')).click();
     await notes.keyboard.press('PageDown');
     await expect(button(wall, 'It starts it')).toBeHidden();

@@ -2,9 +2,10 @@ import { expect, test } from '@playwright/test';
 import { clockButton, goForward, lowerBar, upperBar } from './bars.ts';
 import { typeLine, webService } from './free-play.ts';
 import { button, node, openCluster, plug, service, terminalOutput } from './locators.ts';
+import { isShortened } from './shortened.ts';
 import { say } from './words.ts';
 
-test('a reader who never skips gets every result, goes forward and undoes', async ({ page }) => {
+test('a reader who never skips gets every result, goes forward and undoes', { tag: '@shortened' }, async ({ page }) => {
   await openCluster(page, 'seed=1');
   await button(page, say('free-play.deploy')).click();
   await button(upperBar(page), say('app.tabs.terminal')).click();
@@ -18,6 +19,7 @@ test('a reader who never skips gets every result, goes forward and undoes', asyn
   await expect(terminalOutput(page)).toContainText('Undone: kubectl scale deployment web --replicas=4');
   await expect(webService(page)).toBeVisible();
 
+  if (isShortened()) return;
   await plug(page, 'kind-worker2').click();
   await goForward(page, say('story-controls.byMinutes', { minutes: 5 }));
   await expect(clockButton(page)).toContainText(/[56]:\d\d/);

@@ -29,8 +29,9 @@ test.describe('in Firefox', () => {
   test.afterEach(() => expect(firefox.errors.filter((error) => !FORBIDDEN_WORKER.test(error))).toEqual([]));
   test.afterAll(() => firefox?.close());
 
-  test('a first visit, a plug, the full page, the terminal and a reload', ({ host }) =>
-    firstVisitToReload(firefox, host));
+  test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@shortened' }, ({ host }) =>
+    firstVisitToReload(firefox, host),
+  );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(firefox, host));
   test('a challenge of Learn opens', { tag: '@long' }, ({ host }) => openChallenge(firefox, host));
   test('the single file works from file://, with the terminal and Learn', { tag: '@long' }, () =>

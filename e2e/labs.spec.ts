@@ -22,9 +22,13 @@ import {
   untilSaved,
   WORDS,
 } from './lab.ts';
+import { isShortened } from './shortened.ts';
 import { like, pattern, say } from './words.ts';
 
-test('the manual’s lab works on another site, and goes on in its next page', async ({ page, publish }) => {
+test('the manual’s lab works on another site, and goes on in its next page', { tag: '@shortened' }, async ({
+  page,
+  publish,
+}) => {
   const settings = readFileSync('docs/authors/lab.yaml', 'utf8');
   const site = await publish(
     { '/example-lab': EXAMPLE_LAB, '/next': SHORT, '/lab.yaml': settings },
@@ -47,6 +51,7 @@ test('the manual’s lab works on another site, and goes on in its next page', a
   await typeLine(page, 'kubectl scale deployment web --replicas=4');
   await expect(panelOf(page).getByRole('listitem').filter({ hasText: 'four pods' })).toContainText(say('lab.done'));
 
+  if (isShortened()) return;
   await press(runButton(page, 'kubectl port-forward'), WORDS.open);
   await page.getByRole('link', { name: 'localhost:8080' }).click();
   await expect(panelOf(page).frameLocator('iframe').locator('body')).toContainText('Welcome to nginx!');

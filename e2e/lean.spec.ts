@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { menuItem, upperBar } from './bars.ts';
 import { button, object } from './locators.ts';
+import { isShortened } from './shortened.ts';
 import { someHost } from './some-host.ts';
 import { say } from './words.ts';
 
@@ -13,10 +14,9 @@ button: { label: Add, run: kubectl run extra --image=nginx }`;
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a figure with a lean copy plays, exports and opens in Orrery, which offers only what is there', async ({
-  page,
-  context,
-}) => {
+test('a figure with a lean copy plays, exports and opens in Orrery, which offers only what is there', {
+  tag: '@shortened',
+}, async ({ page, context }) => {
   test.slow();
   const folder = test.info().outputPath('site');
   mkdirSync(folder, { recursive: true });
@@ -44,6 +44,8 @@ test('a figure with a lean copy plays, exports and opens in Orrery, which offers
     await expect(menuItem(orrery, say('site.pages.learn'))).toBeVisible();
     await expect(orrery.getByRole('menu')).not.toContainText(say('site.pages.manual'));
     await expect(upperBar(orrery).getByRole('option')).toHaveText(['EN']);
+    expect(host.missing).toEqual([]);
+    if (isShortened()) return;
     await menuItem(orrery, say('site.keepOffline')).click();
     await expect(orrery.getByText(say('offline.ready'))).toBeVisible(SLOW);
     await orrery.goto(`${host.url}orrery/learn/first-pod.html#1`);

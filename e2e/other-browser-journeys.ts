@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { test as base, expect } from '@playwright/test';
 import { click, hasText, isShown, KEYS, named, type OtherBrowser, takeClock, type, until } from './other-browser.ts';
+import { isShortened } from './shortened.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
 import { pattern, say } from './words.ts';
 
@@ -50,6 +51,7 @@ export async function firstVisitToReload(browser: OtherBrowser, host: Host): Pro
   await until(browser, isShown(starting('visit.how')));
   await click(browser, starting('site.pages.play'));
   await until(browser, isShown(DEAD_NODE));
+  if (isShortened()) return;
   await runPod(browser);
   await until(browser, `Object.values(sessionStorage).join().includes('jsonpath')`);
   await browser.reload();

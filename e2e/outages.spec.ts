@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import { findings } from './findings.ts';
 import { builtIn, shown, stopAt } from './lesson-text.ts';
 import { button, commandLine } from './locators.ts';
+import { isShortened } from './shortened.ts';
 import { like, pattern, say } from './words.ts';
 
 const LESSON = builtIn('evicted-by-priority');
@@ -11,7 +12,9 @@ const { button: trigger, outage } = stopAt(LESSON, 1);
 const chartOf = (place: number, percent: number | RegExp): RegExp =>
   pattern`^${like('ideas/chart.spokenRun', { name: say('ideas/chart.run', { place }), percent })}`;
 
-test('the reader causes an outage, and compares it with a fix that fails and one that works', async ({ page }) => {
+test('the reader causes an outage, and compares it with a fix that fails and one that works', {
+  tag: '@shortened',
+}, async ({ page }) => {
   test.setTimeout(180_000);
   const links = page.getByRole('list', { name: say('outage.chain') }).getByRole('listitem');
   const pull = async (): Promise<void> => {
@@ -35,6 +38,7 @@ test('the reader causes an outage, and compares it with a fix that fails and one
   await expect(first).toBeVisible();
   expect(await findings(page)).toEqual([]);
 
+  if (isShortened()) return;
   await button(page, shown(outage?.fixes.find(({ works }) => !works)?.label)).click();
   await pull();
   await expect(page.getByText(say('outage.verdict', { works: false }))).toBeVisible(slowly);

@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { ToWorker } from '../src/model/channel/messages.ts';
 import type { EngineScope } from '../src/worker/open.ts';
+import { isShortened } from './shortened.ts';
 
 /** Where an engine is to run: in a worker, or in the thread that asks, from a module or with the engine's script. */
 interface Where {
@@ -63,7 +64,9 @@ async function play({ where, text }: { readonly where: Where; readonly text: str
   });
 }
 
-test('the same run has the same digest in Node, in a worker and in the page', async ({ page }) => {
+test('the same run has the same digest in Node, in a worker and in the page', { tag: '@shortened' }, async ({
+  page,
+}) => {
   const text = MANIFEST;
   const inNode = await play({ where: { module: new URL('../src/worker/open.ts', import.meta.url).href }, text });
   expect(inNode).toMatch(/^[0-9a-f]{8,}/);
@@ -77,6 +80,7 @@ test('the same run has the same digest in Node, in a worker and in the page', as
   await expect.poll(engine).not.toBe('');
   expect(await page.evaluate(play, { where: { worker: await engine() }, text })).toBe(inNode);
 
+  if (isShortened()) return;
   await page.goto('index.html?seed=1&paused&engine=page');
   await page.waitForFunction(() => 'openEngine' in globalThis);
   expect(await page.evaluate(play, { where: {}, text })).toBe(inNode);

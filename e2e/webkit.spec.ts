@@ -24,8 +24,9 @@ test.describe('in WebKit', () => {
   });
   test.afterAll(() => webKit?.close());
 
-  test('a first visit, a plug, the full page, the terminal and a reload', ({ host }) =>
-    firstVisitToReload(webKit, host));
+  test('a first visit, a plug, the full page, the terminal and a reload', { tag: '@shortened' }, ({ host }) =>
+    firstVisitToReload(webKit, host),
+  );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(webKit, host));
   test('a challenge of Learn opens', { tag: '@long' }, ({ host }) => openChallenge(webKit, host));
   test('a figure is recorded with a script of another origin', { tag: '@long' }, ({ host }) =>

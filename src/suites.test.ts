@@ -27,15 +27,16 @@ it('every test file belongs to a suite, except the recipes', () => {
 });
 
 it.each([
-  ['a journey @quick', 'short'],
-  ['a feature', 'ci'],
-  ['a variant @long', 'long'],
-])('the browser test "%s" runs only in the suite %s', (title, suite) => {
+  ['a journey @quick', ['short']],
+  ['a feature', ['ci']],
+  ['a tour @shortened', ['ci', 'long']],
+  ['a variant @long', ['long']],
+])('the browser test "%s" runs only in the suites %j', (title, suites) => {
   const runsIn = ['short', 'ci', 'long'].filter((one) => {
     const { grep, grepInvert } = browserFilter(one);
     return (grep?.test(title) ?? true) && !grepInvert?.test(title);
   });
-  expect(runsIn).toEqual([suite]);
+  expect(runsIn).toEqual(suites);
 });
 
 it('CI runs every file of unit tests', () => {
@@ -62,7 +63,7 @@ it('CI shortens no test of a released format', () => {
   );
   expect(released.length).toBeGreaterThan(10);
   const shortened = unitTests('long');
-  expect(released.filter((file) => shortened.includes(file) || sourceOf(file).includes('@long'))).toEqual([]);
+  expect(released.filter((file) => shortened.includes(file) || /@long|@shortened/.test(sourceOf(file)))).toEqual([]);
 });
 
 it('a misspelt suite is refused', () => {

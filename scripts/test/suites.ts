@@ -3,8 +3,9 @@
  * Playwright run every test. Each test file says itself where it belongs, and how it is shortened (CONTRIBUTING.md).
  *
  * - `short` is `npm test`: the unit tests of files without the tag `slow`, and the browser tests with `@quick`.
- * - `ci` is what `.ci/run` runs after that: the files with the tag `slow`, and the browser tests without a tag.
- * - `long` is `npm run test:long`: all of each file that the other two shorten, and the browser tests with `@long`.
+ * - `ci` is what `.ci/run` runs after that: the files with the tag `slow`, and the other browser tests without `@long`.
+ * - `long` is `npm run test:long`: all of each file that the other two shorten, and the browser tests with `@long`
+ *   or `@shortened`.
  * - `changed` is `npm run test:changed`, which names its files, and shortens them as CI does.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -46,7 +47,7 @@ export function browserFilter(suite = process.env.SUITE): { grep?: RegExp; grepI
   const filters = {
     short: { grep: /@quick/ },
     ci: { grepInvert: /@quick|@long/ },
-    long: { grep: /@long/ },
+    long: { grep: /@long|@shortened/ },
     changed: { grepInvert: /@long/ },
   };
   return filters[checked(suite)];

@@ -140,7 +140,7 @@ describe('view: architecture', () => {
     expect(wide.width / wide.height).toBeGreaterThan(16 / 9);
   });
 
-  test('its check finds a cluster in which the demos do not come true', () => {
+  test('its check finds a cluster in which the demos do not come true', { tags: 'long' }, () => {
     const { mistakes } = checkFigure(figureOf('view: architecture\ncluster:\n  nodeResources: { pods: "1" }'));
     expect(mistakes).toEqual([{ line: 2, what: expect.stringMatching(/demos do not come true in this cluster/) }]);
   });

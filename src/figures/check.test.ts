@@ -99,7 +99,7 @@ look: stock`;
   expect(endOf(text, { value: 0 }).caption).toMatch(/no NetworkPolicy/);
 });
 
-it('a switch removes several fields, and each position has its ending', () => {
+it('a switch removes several fields, and each position has its ending', { tags: 'long' }, () => {
   const text = `view: idea/shutdown
 manifest: ./checkout.yaml
 switch: preStop, readinessProbe

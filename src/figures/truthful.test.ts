@@ -93,7 +93,9 @@ it('the picture of owners tells of its own kind, and does not take a pod that is
   expect(idsIn(scenes, /^name\//)).toEqual([]);
 });
 
-it('the check names the line that draws a ReplicaSet, and with it the old and the new one are highlighted', () => {
+it('the check names the line that draws a ReplicaSet, and with it the old and the new one are highlighted', {
+  tags: 'long',
+}, () => {
   const text = `${UPDATE}\ncaptions: { new pod created: A **new ReplicaSet** grows., end: The **old ReplicaSet** stays. }`;
   const line = 'show: [deployment, replicaset, pods]';
   expect(findingsOf(`view: idea/rollout\n${text}`)).toContain(`write "${line}" instead of "view".`);

@@ -267,7 +267,7 @@ describe('going forward', () => {
     expect(reader.now).toBe(370_000);
   });
 
-  it('finds the next thing after a story has ended, or says that there is none', () => {
+  it('finds the next thing after a story has ended, or says that there is none', { tags: 'long' }, () => {
     const reader = new Reader();
     const { now } = reader;
     reader.send({ type: 'forward', by: 'next' });
@@ -287,7 +287,7 @@ describe('going forward', () => {
 });
 
 describe('undo', () => {
-  it('takes back the changes one by one, and passes over reads, refusals and itself', () => {
+  it('takes back the changes one by one, and passes over reads, refusals and itself', { tags: 'long' }, () => {
     const reader = new Reader();
     reader.type('kubectl scale deployment web --replicas=5');
     reader.type('cd examples');

@@ -6,6 +6,9 @@
 
 export const IS_LONG: boolean = process.env.SUITE === 'long';
 
+/** False for a file that is run by hand. `npm test` and `npm run test:changed` shorten their tests as CI does. */
+export const IS_CI: boolean = !IS_LONG && Boolean(process.env.SUITE);
+
 export const SEED: number = Number(process.env.SEED ?? 1);
 if (!Number.isInteger(SEED)) throw new Error(`SEED is "${process.env.SEED}", but it has to be a whole number.`);
 
@@ -14,6 +17,6 @@ export const bySuite = <Choice>({ ci, long }: { ci: Choice; long: Choice }): Cho
 
 /** CI takes `count` of the cases, evenly spread from the first. The long suite takes all, and so does a run by hand. */
 export function sampleInCi<Case>(cases: readonly Case[], count: number): Case[] {
-  if (IS_LONG || !process.env.SUITE || cases.length <= count) return [...cases];
+  if (!IS_CI || cases.length <= count) return [...cases];
   return Array.from({ length: count }, (_, index) => cases[Math.floor((index * cases.length) / count)] as Case);
 }

@@ -142,7 +142,7 @@ describe('a cluster with several control planes', () => {
     expect(copy.digest()).toBe(cluster.digest());
   });
 
-  it('heals from whatever is done to its control plane', () => {
+  it('heals from whatever is done to its control plane', { tags: 'long' }, () => {
     const target = fc.constantFrom(
       ...HOSTS.flatMap((host) =>
         ['apiserver', 'etcd', 'scheduler', 'controller-manager'].map((what) => `${what}@${host}`),

@@ -200,7 +200,7 @@ it('names stay text in the CSV', () => {
   );
 });
 
-it("marks an operator by what the student's own code did, and the saved run plays it again", () => {
+it("marks an operator by what the student's own code did, and the saved run plays it again", { tags: 'long' }, () => {
   const site = { apiVersion: 'example.com/v1', kind: 'Website', metadata: { name: 'blog' }, spec: { replicas: 2 } };
   const task = {
     text: 'Give the Deployment as many replicas as its Website asks for.',

@@ -272,7 +272,7 @@ it('on a phone, a note about a dead node begins with "but" only after the status
   expect(headingAt(520)).toMatch(/3 of 3.* but worker2 is off/);
 });
 
-it('gives a panel below the map the spare room first, and leaves the pods their names', () => {
+it('gives a panel below the map the spare room first, and leaves the pods their names', { tags: 'long' }, () => {
   const places = ({ boxes }: Scene) => boxes.filter(({ id }) => /^(Pod\/|users$|rules\/)/.test(id));
   const shop = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);
   const beside = look(shop, STAGES[0], { staging: { room: { covered: 160 } } });

@@ -155,7 +155,7 @@ describe('a call that has never worked', () => {
 });
 
 describe('a changed ConfigMap', () => {
-  it('reaches the variables only with a restart, whether it breaks or repairs them', () => {
+  it('reaches the variables only with a restart, whether it breaks or repairs them', { tags: 'long' }, () => {
     const cluster = serving([settings({ DB_HOST: 'db' }), DB, app('web', FROM_SETTINGS)]);
     expect(servedAfter(cluster, settings({ DB_HOST: 'bd' }), 90_000)).toBe(100);
     expect(findingsOf(cluster)).toEqual([expect.stringMatching(/^waits: Deployment web still works.*DB_HOST=bd/)]);

@@ -52,7 +52,9 @@ function shopAfter(steps: readonly Step[], options = {}): SimulatedCluster {
 }
 
 describe('the first finding', () => {
-  it('has its repair while the pods of another app are on their way to a trouble of their own', () => {
+  it('has its repair while the pods of another app are on their way to a trouble of their own', {
+    tags: 'long',
+  }, () => {
     const badPort = `kubectl patch service stock -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'`;
     const cluster = shopAfter([badPort, 10, BAD_IMAGE, 0.1]);
     expect(cluster.diagnosis().findings.map(({ harm }) => harm)).toEqual(['users', 'starts']);
@@ -92,7 +94,7 @@ describe('the first finding', () => {
     ]);
   });
 
-  it('blames a ConfigMap, and not the rollout that has brought its value into the pods', () => {
+  it('blames a ConfigMap, and not the rollout that has brought its value into the pods', { tags: 'long' }, () => {
     const edit = `kubectl patch configmap settings -p '{"data":{"STOCK_HOST":"stok","COLOUR":"blue"}}'`;
     const [first] = shopAfter([edit, 10, HARMLESS_ROLLOUT, 40]).diagnose();
     expect(first?.subject).toBe('ConfigMap/default/settings');
@@ -110,7 +112,7 @@ describe('the first finding', () => {
     expect(first?.repair?.command).toBe('kubectl set image deployment/shop main=orrery/shop:1.0');
   });
 
-  it('offers a command for one variable that works when it is typed', () => {
+  it('offers a command for one variable that works when it is typed', { tags: 'long' }, () => {
     const setting = (values: string) => `kubectl set env deploy/shop ${values}`;
     const cluster = shopAfter([setting('STOCK_HOST=stock'), 20, setting('A=1 STOCK_HOST=stok'), 30]);
     const command = cluster.diagnose()[0]?.repair?.command ?? '';

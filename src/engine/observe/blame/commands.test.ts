@@ -81,7 +81,7 @@ describe('a command that goes past the API server', () => {
     expect(blamedIn(webAfter({ act: 'ask', users: { to: 'Service/default/web' } }, 6, rule, 50))).toEqual([rule]);
   });
 
-  it('is blamed in a container, and not the rollout that has made the pod', () => {
+  it('is blamed in a container, and not the rollout that has made the pod', { tags: 'long' }, () => {
     const cluster = webAfter(HARMLESS, 15, (now) => `kubectl exec ${newestPod(now)} -- ${REMOVAL}`, 15);
     expect(blamedIn(cluster)).toEqual([expect.stringContaining(REMOVAL)]);
   });
@@ -98,7 +98,7 @@ describe('a command that goes past the API server', () => {
     expect(blamedIn(webAfter(edit, 15, (now) => `kubectl exec ${newestPod(now)} -- touch /tmp/a`, 15))).toEqual(['81']);
   });
 
-  it('is told apart from a write on the same line', () => {
+  it('is told apart from a write on the same line', { tags: 'long' }, () => {
     const stop = `${HARMLESS}; ssh kind-worker systemctl stop kubelet`;
     expect(blamedIn(webAfter(stop, 10))).toEqual([stop]);
     const edit = 'kubectl set image deploy/web nginx=orrery/shop:9.9; ssh kind-worker touch /tmp/a';

@@ -115,7 +115,7 @@ describe('the architecture', () => {
     },
   );
 
-  test('is sound in every language', async () => {
+  test('is sound in every language', { tags: 'long' }, async () => {
     const [healthy, broken] = [running(CLOUD, [{ ...WEB, service: 'LoadBalancer' }]), running()];
     for (const fault of FAULTS) broken.cluster.inject(fault);
     for (const [code, { architectureView: view }] of await inEachLanguage(() => import('./index.ts')))
@@ -127,7 +127,7 @@ describe('the architecture', () => {
         expect(textOf([boxIn(scene, 'kubelet@kind-worker')]), `${code} ${room.width}`).toMatch(/pod/i);
         expectSound(drawn(broken, SWITCHES, room, view), room);
       }
-  }, 120_000);
+  });
 
   test('has every program’s name in 24 px at 1280 × 720, and fits', () => {
     const scene = drawn(running());

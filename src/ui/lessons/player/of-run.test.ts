@@ -263,7 +263,7 @@ it('a command that was still running does not delay what was done meanwhile', { 
   expect(JSON.stringify(runs[2]?.printed)).toContain('last=slow');
 });
 
-it('hurried commands can each be given the time to finish', () => {
+it('hurried commands can each be given the time to finish', { tags: 'long' }, () => {
   const player = new Player({ seed: 1, workers: 2 });
   player.type('kubectl create deployment web --image=nginx:1.27 --replicas=2', 200);
   player.type('kubectl drain kind-worker --ignore-daemonsets', 200);

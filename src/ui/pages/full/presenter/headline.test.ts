@@ -140,14 +140,16 @@ it('a command that only reads leaves the answer standing, while the kubelet trie
   expect(await headlines(15)).toEqual(['answer']);
 });
 
-it('a harmless change ends on its answer, which stays beyond the time that it has looked at', async () => {
+it('a harmless change ends on its answer, which stays beyond the time that it has looked at', {
+  tags: 'long',
+}, async () => {
   await leave(LECTURE, 'A chain of controllers', 'reached');
   await type(`kubectl label pod ${shopPod()} app=other --overwrite`);
   expect((await headlines(90, true)).slice(-2)).toEqual(['pods-ready', 'answer']);
   await done(call(session, 'run', 'pass', answerStore(session).getState().answer!.until + 1_000));
   await type('kubectl get pods');
   expect(await headlines(5)).toEqual(['answer']);
-}, 120_000);
+});
 
 it('End reaches the answer also if it is pressed before the story and the answer are known', {
   tags: 'long',

@@ -92,7 +92,9 @@ it.each(sampleInCi([true, false], 1))(
   },
 );
 
-it('a detour brings users to the only Service, who are kept in its stops and leave with it', async () => {
+it('a detour brings users to the only Service, who are kept in its stops and leave with it', {
+  tags: 'long',
+}, async () => {
   await goTo(session, 1, 'reached');
   const before = await standing();
   await beginDetour(session);
