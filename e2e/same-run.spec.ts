@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { expect, test } from '@playwright/test';
 import type { ToWorker } from '../src/model/channel/messages.ts';
 import type { EngineScope } from '../src/worker/open.ts';
@@ -64,11 +65,19 @@ async function play({ where, text }: { readonly where: Where; readonly text: str
   });
 }
 
+/** In a process of its own, which reuses what the unit tests have compiled. Playwright would compile the engine anew. */
+function playInNode(text: string): string {
+  const where = { module: new URL('../src/worker/open.ts', import.meta.url).href };
+  const loader = new URL('../scripts/run/load-source.mjs', import.meta.url).href;
+  const input = `process.stdout.write(await (${play})(${JSON.stringify({ where, text })}), () => process.exit());`;
+  return execFileSync(process.execPath, ['--import', loader, '--input-type=module'], { input, encoding: 'utf8' });
+}
+
 test('the same run has the same digest in Node, in a worker and in the page', { tag: '@shortened' }, async ({
   page,
 }) => {
   const text = MANIFEST;
-  const inNode = await play({ where: { module: new URL('../src/worker/open.ts', import.meta.url).href }, text });
+  const inNode = playInNode(text);
   expect(inNode).toMatch(/^[0-9a-f]{8,}/);
 
   const engine = (): Promise<string> =>
