@@ -1,6 +1,6 @@
 // Brings a fresh clone to where `npm start` can run, with `--browser` also `npm test`, and with `--all` also `.ci/run`.
 // It imports only what Node itself has, because it runs before there is a node_modules.
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -11,10 +11,10 @@ const lockfile = fileURLToPath(new URL('../../package-lock.json', import.meta.ur
 const marker = fileURLToPath(new URL('../../node_modules/.setup-hash', import.meta.url));
 
 checkNode();
-installDependencies();
 const wantsAll = process.argv.includes('--all');
-if (wantsAll || process.argv.includes('--browser')) installBrowser();
-if (wantsAll) installOtherPrograms();
+await Promise.all([installDependencies(), wantsAll && installOtherPrograms()]);
+// This comes last, because node_modules says which of Playwright's own browsers would do.
+if (wantsAll || process.argv.includes('--browser')) await installBrowser();
 
 function checkNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
@@ -23,29 +23,29 @@ function checkNode() {
 }
 
 /** Runs `npm ci`, unless what it would install is what is there. */
-function installDependencies() {
+async function installDependencies() {
   const hash = createHash('sha256').update(readFileSync(lockfile)).digest('hex');
   if (existsSync(marker) && readFileSync(marker, 'utf8') === hash) return;
   console.log('Installing the dependencies (npm ci) ...');
-  if (!runNpm('ci', '--no-audit', '--no-fund')) stop('npm ci failed; its own message is above.');
+  if (!(await runNpm('ci', '--no-audit', '--no-fund'))) stop('npm ci failed; its own message is above.');
   writeFileSync(marker, hash);
 }
 
-function installBrowser() {
+async function installBrowser() {
   if (findBrowser().found) return;
   console.log('No Chromium found; installing one ...');
   // Debian's package comes first, because it brings the libraries that a bare container lacks.
   // The fonts matter: a browser on a machine without any draws no text at all.
-  if (canInstallPackages()) installPackages(['chromium', 'chromium-headless-shell', 'fonts-dejavu-core']);
+  if (canInstallPackages()) await installPackages(['chromium', 'chromium-headless-shell', 'fonts-dejavu-core']);
   // Not --with-deps: it installs a hundred packages before it finds out that it cannot download.
-  if (!findBrowser().found) runNpm('exec', '--', 'playwright', 'install', 'chromium');
+  if (!findBrowser().found) await runNpm('exec', '--', 'playwright', 'install', 'chromium');
   if (!findBrowser().found) {
     stop('The end-to-end tests need Chromium: install it, or set CHROMIUM_PATH to the one you have, and try again.');
   }
 }
 
 /** The other browsers, and the tools for comparing packets with those of the real kernel. */
-function installOtherPrograms() {
+async function installOtherPrograms() {
   const missing = [
     findFirefox() ? [] : ['firefox-esr'],
     findWebKitDriver() ? [] : ['webkit2gtk-driver', 'xvfb', 'xauth', 'dbus-x11'],
@@ -57,16 +57,17 @@ function installOtherPrograms() {
     return;
   }
   console.log(`Installing ${missing.join(', ')} ...`);
-  if (!installPackages(missing)) stop('apt-get failed; its own message is above.');
+  if (!(await installPackages(missing))) stop('apt-get failed; its own message is above.');
 }
 
 function canInstallPackages() {
   return process.getuid?.() === 0 && hasCommand('apt-get');
 }
 
-function installPackages(names) {
+async function installPackages(names) {
   return (
-    run('apt-get', ['update', '-qq']) && run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...names])
+    (await run('apt-get', ['update', '-qq'])) &&
+    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...names])
   );
 }
 
@@ -79,7 +80,11 @@ function runNpm(...args) {
 
 function run(command, args, shell = false) {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  return spawnSync(command, args, { cwd: root, stdio: 'inherit', env, shell }).status === 0;
+  return new Promise((resolve) => {
+    spawn(command, args, { cwd: root, stdio: 'inherit', env, shell })
+      .on('error', () => resolve(false))
+      .on('close', (status) => resolve(status === 0));
+  });
 }
 
 function stop(sentence) {
