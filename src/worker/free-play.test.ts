@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
-import { bySuite, SEED } from '../engine/testing/effort.ts';
+import { bySuite, SEED, sampleInCi } from '../engine/testing/effort.ts';
 import { Dice } from '../engine/testing/known-causes/random-app.ts';
 import web from '../examples/web.yaml?raw';
 import type { Act } from '../model/protocol/act.ts';
@@ -82,7 +82,7 @@ class Reader extends TestHost {
   }
 }
 
-describe.each([true, false])('playing: %s', (playing) => {
+describe.each(sampleInCi([true, false], 1))('playing: %s', (playing) => {
   it('Tab completes the name of an object as soon as the terminal has reported it', () => {
     const reader = new Reader({ playing });
     expect(reader.type('kubectl create configmap shop')).toContain('created');

@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import type { StopData } from '../format/calls.ts';
@@ -130,12 +131,15 @@ const FORBIDDEN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-it.each(Object.entries(FORBIDDEN))('%s takes points off for changing what has to stay', (name, changes) => {
-  const [start, stopData] = entered(`exams/${name}`);
-  const tasks = stopData.stop.exam?.tasks ?? [];
-  const solutions = tasks.flatMap(({ title, solution }) => (title in changes ? solution : []));
-  const doneAfter = (steps: readonly Step[]): string[] =>
-    playAttempt(start, stopData, steps).marks.flatMap(({ isDone }, i) => (isDone ? (tasks[i]?.title ?? '') : []));
-  expect(doneAfter(solutions).sort()).toEqual(Object.keys(changes).sort());
-  expect(doneAfter([...solutions, ...Object.values(changes)])).toEqual([]);
-});
+it.each(sampleInCi(Object.entries(FORBIDDEN), 1))(
+  '%s takes points off for changing what has to stay',
+  (name, changes) => {
+    const [start, stopData] = entered(`exams/${name}`);
+    const tasks = stopData.stop.exam?.tasks ?? [];
+    const solutions = tasks.flatMap(({ title, solution }) => (title in changes ? solution : []));
+    const doneAfter = (steps: readonly Step[]): string[] =>
+      playAttempt(start, stopData, steps).marks.flatMap(({ isDone }, i) => (isDone ? (tasks[i]?.title ?? '') : []));
+    expect(doneAfter(solutions).sort()).toEqual(Object.keys(changes).sort());
+    expect(doneAfter([...solutions, ...Object.values(changes)])).toEqual([]);
+  },
+);

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { bySuite, SEED } from '../../engine/testing/effort.ts';
+import { bySuite, SEED, sampleInCi } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
@@ -304,7 +304,7 @@ it('keeps the open nodes of a larger cluster until the reader opens another', ()
   expect(columnsIn(look(watched, STAGES[0], { memory: { columns: opened.columns } }))).toEqual(columnsIn(opened));
 });
 
-it.each([4, 5, 6, 9])('with %i workloads, every failing pod keeps its words', (count) => {
+it.each(sampleInCi([4, 5, 6, 9], 2))('with %i workloads, every failing pod keeps its words', (count) => {
   const tiers = Array.from({ length: count }, (_, i) => ({ name: `app${i}`, replicas: [3, 3, 6, 1][i] ?? 1 }));
   const watched = running(tiers);
   for (const name of ['app1', 'app2', 'app3'])

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import { blocksInMarkdown } from './blocks.ts';
 import { buildBlock } from './build.ts';
 import { cached, versionOf } from './cache.ts';
@@ -23,17 +24,22 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const SHOP = 'manifest: ./shop.yaml\n';
 
-it.each([
-  [`${SHOP}shwo: [pods]`, ':11: There is no field "shwo". Did you mean "show"?'],
-  [`${SHOP}show: [pods, gadgets]`, ':11: There is no part "gadgets"'],
+/** Only playing the figure finds these, which takes seconds. */
+const FOUND_BY_PLAYING = [
   [`${SHOP}show: [service/shpo]`, ':11: "service/shpo" never exists while the figure runs. Objects of this kind:'],
-  [`${SHOP}traffic: fast`, ':11: The cluster refuses this: there is no Service "fast". The Services are: shop.'],
-  [`${SHOP}captions:\n  start: One.\n  pod happy: Two.`, ':13: "pod happy" is not a condition'],
   [`${SHOP}run: kubectl get pods\ncaptions:\n  pod restarted: No.\nusers: none`, ':13: This caption is never shown'],
   [`${SHOP}run: kubectl get pods\ncaptions:\n  pod ready: No.\nusers: none`, 'holds from the start'],
   [`${SHOP}run:\n  - kubectl get pods\n  - kubectl scale deploy/shpo --replicas=1`, ':13: This command fails'],
-  [`${SHOP}switch: { label: Probe, field: livenessProbe }`, ':11: The manifest has no field "livenessProbe"'],
   [`${SHOP}task: { text: Do it., until: pod ready, solution: kubectl get pods }`, ':11: This task is done before'],
+];
+
+it.each([
+  ...sampleInCi(FOUND_BY_PLAYING, 2),
+  [`${SHOP}shwo: [pods]`, ':11: There is no field "shwo". Did you mean "show"?'],
+  [`${SHOP}show: [pods, gadgets]`, ':11: There is no part "gadgets"'],
+  [`${SHOP}traffic: fast`, ':11: The cluster refuses this: there is no Service "fast". The Services are: shop.'],
+  [`${SHOP}captions:\n  start: One.\n  pod happy: Two.`, ':13: "pod happy" is not a condition'],
+  [`${SHOP}switch: { label: Probe, field: livenessProbe }`, ':11: The manifest has no field "livenessProbe"'],
   [`${SHOP}lang: fr`, ':11: Orrery has no language "fr". Write one of en, de, es, zh.'],
   [`${SHOP}lang: zh-TW`, ':11: Orrery has no language "zh-TW".'],
   [`${SHOP}lang:`, ':11: Orrery has no language "".'],

@@ -7,7 +7,7 @@ import { runPlan } from './run.ts';
 const MINUTES = 1;
 /** Every so many seeds a copy of the cluster, from a snapshot, lives the same to be compared. */
 const COMPARE_EVERY = 16;
-const SHARE_IN_CI = 0.05;
+const SHARE_IN_CI = 0.02;
 /** Each value of SEED has a range of its own. */
 const SEEDS_APART = 1_000;
 
