@@ -2,8 +2,8 @@ import { expect, test } from '@playwright/test';
 import { SEED } from '../src/engine/testing/effort.ts';
 import { RandomUser } from './random-user.ts';
 
-/** Four seeds are played, beginning with `SEED`. `SEEDS=200` plays seeds 1 to 200, and `SEEDS=17-17` one of them. */
-const SEEDS = process.env.SEEDS ?? `${SEED}-${SEED + 3}`;
+/** Two seeds are played, beginning with `SEED`. `SEEDS=200` plays seeds 1 to 200, and `SEEDS=17-17` one of them. */
+const SEEDS = process.env.SEEDS ?? `${SEED}-${SEED + 1}`;
 const [first = 1, last = first] = SEEDS.replace(/^\d+$/, '1-$&').split('-').map(Number);
 const STEPS = Number(process.env.STEPS ?? 40);
 

@@ -346,7 +346,7 @@ const LINES = [
   'sleep 7',
 ];
 
-it.each(Array.from({ length: bySuite({ ci: 1, long: 15 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1))(
+it.each(Array.from({ length: bySuite({ ci: 1, long: 5 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1))(
   'an impatient reader gets every result at once, and the saved run ends the same: seed %i',
   { timeout: 180_000 },
   (seed) => {

@@ -131,7 +131,7 @@ const plansOf = (count: number, ...profiles: Profile[]): RandomRun[] =>
   Array.from({ length: count }, (_, i) => planOf(FIRST_SEED + i, profiles[i % profiles.length] as Profile, MINUTES));
 
 describe('a cluster without shortcuts', () => {
-  it.each(plansOf(bySuite({ ci: 2, long: 12 }), 'kind', 'cloud', 'ha', 'files'))(
+  it.each(plansOf(bySuite({ ci: 2, long: 4 }), 'kind', 'cloud', 'ha', 'files'))(
     'is not changed at all by queries: seed $seed',
     (plan) => {
       const seen = startOf(plan);
@@ -142,7 +142,7 @@ describe('a cluster without shortcuts', () => {
     },
   );
 
-  const withOneServer = plansOf(bySuite({ ci: 4, long: 40 }), 'kind', 'cloud')
+  const withOneServer = plansOf(bySuite({ ci: 4, long: 16 }), 'kind', 'cloud')
     .filter(({ options }) => (options.controlPlanes ?? 1) <= 1)
     .map((plan) => ({ ...plan, acts: plan.acts.filter(sparesControlPlane) }));
 

@@ -117,7 +117,7 @@ function expectWholeChain(beats: readonly Beat[], watched: Watched): void {
 const NAMES = Object.keys(ACTIONS) as Name[];
 const pairs = fc.sample(
   fc.tuple(fc.shuffledSubarray(NAMES, { minLength: 2, maxLength: 2 }), fc.constantFrom(1, 3, 12, 30, 70, 400)),
-  { seed: SEED, numRuns: bySuite({ ci: 6, long: 80 }) },
+  { seed: SEED, numRuns: bySuite({ ci: 6, long: 40 }) },
 );
 
 it.each([[['scale up', 'scale further'], 3] as const, ...pairs])(

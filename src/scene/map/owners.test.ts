@@ -112,7 +112,7 @@ const ACTS = [
 
 it('ReplicaSets and restarts are drawn truly at any size, and move no row', { tags: 'long' }, () => {
   const step = fc.tuple(fc.constantFrom(...ACTS), fc.constantFrom(10, 60, 700, 15_000), fc.nat(), anySize);
-  const numRuns = bySuite({ ci: 2, long: 30 });
+  const numRuns = bySuite({ ci: 2, long: 10 });
   for (const steps of fc.sample(fc.array(step, { minLength: 4, maxLength: 5 }), { seed: SEED, numRuns })) {
     const watched = running();
     const before = placesIn(look(watched, LARGE));

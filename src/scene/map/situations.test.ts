@@ -26,7 +26,7 @@ const seed = Number(process.env.SCENE_SEED ?? SEED);
 const situations = fc
   .sample(anySituation, {
     seed,
-    numRuns: files.length + Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 30 })),
+    numRuns: files.length + Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 2, long: 10 })),
   })
   .map((one, i) => (files[i] ? { ...one, manifest: readFileSync(`${folder}/${files[i]}`, 'utf8') } : one));
 

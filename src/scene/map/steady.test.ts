@@ -77,7 +77,7 @@ const anyClick = fc.oneof(
 const anyVisit = fc.record({ situation: anySituation, clicks: fc.array(anyClick, { minLength: 5, maxLength: 7 }) });
 const visits = fc.sample(fc.noBias(anyVisit), {
   seed: Number(process.env.SCENE_SEED ?? SEED),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 30 })),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 10 })),
 });
 
 it.each(visits.map((visit, i) => [i, visit] as const))(

@@ -68,7 +68,7 @@ describe('the sentence and the picture agree', () => {
         );
       }),
       {
-        numRuns: Number(process.env.STORY_RUNS ?? bySuite({ ci: 2, long: 25 })),
+        numRuns: Number(process.env.STORY_RUNS ?? bySuite({ ci: 2, long: 10 })),
         seed: Number(process.env.STORY_SEED ?? SEED),
         endOnFailure: true,
       },

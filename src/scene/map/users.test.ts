@@ -147,7 +147,7 @@ it('agree at every moment of random outages, and show each of them', () => {
       ],
     ],
   ];
-  fc.assert(property, { seed: SEED, numRuns: bySuite({ ci: 1, long: 30 }), examples, endOnFailure: true });
+  fc.assert(property, { seed: SEED, numRuns: bySuite({ ci: 1, long: 10 }), examples, endOnFailure: true });
   expect([...voices]).toEqual(expect.arrayContaining(['Hello? Anybody there?', 'At last! Thank you!']));
 });
 

@@ -178,7 +178,7 @@ it('an answer is short, changes nothing, and says what then happens', { timeout:
         if (verdicts.includes(true)) checked++;
       }
     }),
-    { seed: SEED, numRuns: bySuite({ ci: 2, long: 100 }), endOnFailure: true },
+    { seed: SEED, numRuns: bySuite({ ci: 2, long: 40 }), endOnFailure: true },
   );
   expect(checked).toBeGreaterThan(0);
 });

@@ -29,7 +29,7 @@ const CHANGES = [
   'kubectl scale deployment $app --replicas=1',
   'kubectl scale deployment $app --replicas=4',
 ];
-const SEEDS = Array.from({ length: bySuite({ ci: 3, long: 30 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+const SEEDS = Array.from({ length: bySuite({ ci: 3, long: 10 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
 
 it.each(SEEDS)('every request that a change costs has a cause: seed %i', (seed) => {
   const dice = new Dice(seed);

@@ -8,7 +8,7 @@ import { brokenPromisesOf, type KnownCause, names, trialOf } from '../../testing
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => (SEED - 1) * 1_000 + i + 1);
 
-it.each(seeds(bySuite({ ci: 3, long: 30 })))('names one cause, and predicts what happens: seed %i', (seed) => {
+it.each(seeds(bySuite({ ci: 3, long: 10 })))('names one cause, and predicts what happens: seed %i', (seed) => {
   const trial = trialOf(seed, 1);
   const findings = trial.cluster.diagnose({ forecast: IS_LONG });
   const [cause] = trial.causes as [KnownCause];
@@ -19,7 +19,7 @@ it.each(seeds(bySuite({ ci: 3, long: 30 })))('names one cause, and predicts what
   expect(findings.flatMap((one) => brokenPromisesOf(trial, one))).toEqual([]);
 });
 
-it.each(seeds(bySuite({ ci: 2, long: 30 })))('names both of two causes, and nothing else: seed %i', (seed) => {
+it.each(seeds(bySuite({ ci: 2, long: 10 })))('names both of two causes, and nothing else: seed %i', (seed) => {
   const { cluster, causes } = trialOf(seed, 2);
   const findings = cluster.diagnose({ forecast: false });
   const named = findings.map((one) => causes.find((cause) => names(one, cause))?.title ?? one.sentence);

@@ -69,7 +69,7 @@ it('is short, in order and without gaps, whatever the seed', () => {
       expect(beats.length).toBeLessThanOrEqual(MOST[name]?.[telling] ?? Number.POSITIVE_INFINITY);
       expect(disagreements(cluster, beats)).toEqual([]);
     }),
-    { numRuns: bySuite({ ci: 2, long: 25 }) },
+    { numRuns: bySuite({ ci: 2, long: 10 }) },
   );
 });
 

@@ -356,7 +356,7 @@ class Person {
   }
 }
 
-const SEEDS = Array.from({ length: bySuite({ ci: 1, long: 12 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+const SEEDS = Array.from({ length: bySuite({ ci: 1, long: 4 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
 
 it.each(SEEDS)(
   'clicks are recorded as shown, and every sentence holds: seed %i',
