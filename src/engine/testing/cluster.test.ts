@@ -244,7 +244,7 @@ describe('what the page is told', () => {
     cluster.apply(deployment(2));
     cluster.advance(30_000);
     expect([...new Set(told)]).toEqual([
-      'Service web (address) are refused, as it has no ready pod',
+      'Service web (address) are refused, as it has no ready endpoints',
       'Service web (address) go to its one pod',
       'Service web (address) go to one of its 2 pods',
     ]);

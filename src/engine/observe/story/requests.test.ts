@@ -34,6 +34,21 @@ it('blames a selector that matches no pod, whose Service refuses curl at once be
   expect(cluster.now - before).toBeLessThan(500);
 });
 
+it('says that a Service with a wrong selector lacks endpoints, because its pods are ready', () => {
+  const cluster = createCluster({ seed: 1 });
+  cluster.run('kubectl create deploy web --image=nginx && kubectl expose deploy web --port=80 --type=NodePort');
+  cluster.advance(20_000);
+  cluster.ask({ to: 'Service/default/web', perSecond: 10 });
+  cluster.advance(3_000);
+  const watch = new RequestWatch(cluster);
+  cluster.run('kubectl set selector svc web app=webs');
+  const facts = Array.from({ length: 8 }, () => {
+    cluster.advance(1_000);
+    return watch.see() ?? [];
+  }).flat();
+  expect(wordsOf({ fact: facts[0] } as Beat)).toContain('The Service has no ready endpoints.');
+});
+
 it('still finds the cause when its first look was stopped by a part that had not been downloaded', () => {
   const cluster = createCluster({ seed: 1 });
   cluster.run('kubectl create service nodeport web --tcp=80 --node-port=30540');
