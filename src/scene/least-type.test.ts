@@ -14,10 +14,10 @@ import { loadView } from './views.ts';
 
 /** Present mode enlarges a scene so that 12 px become 20. */
 const ROOMS: readonly (readonly [name: string, least: number, size: Size, focus: Focus])[] = [
-  ['a desktop', 15, { width: 1440, height: 748 }, { hasControls: true }],
-  ['beside a terminal', 15, { width: 800, height: 748 }, { hasControls: true, staging: { room: { hasPanel: true } } }],
+  ['a desktop', 13, { width: 1440, height: 748 }, { hasControls: true }],
+  ['beside a terminal', 13, { width: 800, height: 748 }, { hasControls: true, staging: { room: { hasPanel: true } } }],
   ['a phone', 14, { width: 360, height: 600 }, { hasControls: true }],
-  ['an embed', 14, { width: 760, height: 440 }, { staging: stagingAt(undefined) }],
+  ['an embed', 13, { width: 760, height: 440 }, { staging: stagingAt(undefined) }],
   ['the wall', 12, { width: 764, height: 344 }, { staging: onWall() }],
 ];
 

@@ -3,6 +3,8 @@
 import { withApps } from '../kit/sheet/shared-prefix.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../kit/sheet/type.ts';
+import { FINE } from '../kit/sheet/units.ts';
+import { isFar } from '../kit/staging.ts';
 import type { Contents } from './contents/index.ts';
 import { addAgents } from './drawing/agents.ts';
 import { addAlerts } from './drawing/alerts.ts';
@@ -35,7 +37,8 @@ const BELOW_STRIP = 14;
 
 /** The sheet gets higher if the contents need that. */
 export function drawMap(sheet: Sheet, contents: Contents, fit: Fit = FILLING): MapDrawing {
-  return withType(SMALL, () => {
+  const hasSmallPrint = !(sheet.isNarrow || isFar(sheet.focus) || fit.isSnug);
+  return withType(hasSmallPrint ? FINE : SMALL, () => {
     const { layout, strip } = layoutWithStrip(sheet, contents, fit);
     sheet.height = layout.height + roomFor(strip);
     const drawn = { red: new Set<string>(), records: new Map(), spots: new Map() };

@@ -1,9 +1,9 @@
-/** The sizes that the layout and the drawing agree on, in the units of a sheet. Its smallest type has 19 of them. */
+/** The sizes that the layout and the drawing agree on, in the units of a sheet. Its usual type has 19 of them. */
 
 import { textWidth } from '../kit/drawing/measure.ts';
 import { bottom, type Rect, rect, right, type Size } from '../kit/geometry.ts';
 import { reworded } from '../kit/sheet/own-words.ts';
-import { SMALL } from '../kit/sheet/type.ts';
+import { SMALL, typeSize } from '../kit/sheet/type.ts';
 
 export const GAP = 8;
 /** The height of a line of text. */
@@ -26,8 +26,9 @@ export const TARGET = 33;
 
 export type Placed<T> = T & { readonly area: Rect };
 
-/** The width of words in the smallest type, as a figure's author may have reworded them. */
-export const widthOf = (words: string, isBold = false): number => textWidth(reworded(words), { size: SMALL, isBold });
+/** The width of words, as a figure's author may have reworded them. */
+export const widthOf = (words: string, isBold = false, size: number = SMALL): number =>
+  textWidth(reworded(words), { size: typeSize(size), isBold });
 
 /** The first of these wordings that fits, or else the last. */
 export const fitting = (width: number, wordings: readonly string[], isBold = false): string =>

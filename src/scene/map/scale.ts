@@ -3,11 +3,12 @@
 import type { Focus } from '../kit/focus.ts';
 import { clamp, type Size } from '../kit/geometry.ts';
 import { leastTypeFor } from '../kit/least-type.ts';
+import { TYPE } from '../kit/scales.ts';
 import { SMALL } from '../kit/sheet/type.ts';
-import { roomAround } from '../kit/staging.ts';
+import { isFar, roomAround } from '../kit/staging.ts';
 import type { Parts } from './parts.ts';
 
-/** Of the smallest type, in pixels. */
+/** Of the sheet's `SMALL` type, in pixels. */
 export interface TypeSizes {
   readonly least: number;
   readonly most: number;
@@ -15,7 +16,10 @@ export interface TypeSizes {
 
 /** A sheet that is narrower than this is a phone's. */
 export const NARROW_SHEET = 720;
+/** A lesson's map has few things, and grows into its room. */
 const MOST = 21;
+/** The page's type grows by a fifth between these widths. */
+const GROWING = { from: 1600, to: 2400, by: 0.2 };
 
 /** The room as it is without a panel below it. */
 export const uncovered = (focus: Focus, room: Size): Size => ({
@@ -23,10 +27,13 @@ export const uncovered = (focus: Focus, room: Size): Size => ({
   height: room.height + (roomAround(focus).covered ?? 0),
 });
 
-export const typeSizesFor = (focus: Focus, room: Size): TypeSizes => ({
-  least: leastTypeFor(focus, uncovered(focus, room)),
-  most: MOST,
-});
+/** In free play, the map's type is the page's, so that a larger window shows more. */
+export function typeSizesFor(focus: Focus, room: Size): TypeSizes {
+  if (isFar(focus)) return { least: leastTypeFor(focus, room), most: MOST };
+  const { from, to, by } = GROWING;
+  const least = Math.floor(TYPE.s * (1 + by * clamp((room.width - from) / (to - from), 0, 1)));
+  return { least, most: roomAround(focus).isSteady ? least : MOST };
+}
 
 export interface Extent {
   readonly parts: Parts;

@@ -17,6 +17,7 @@ import {
   rect,
   right,
 } from '../../scene/kit/geometry.ts';
+import { TYPE } from '../../scene/kit/scales.ts';
 import { type Box, cellAt, type Mark, type Scene } from '../../scene/kit/scene.ts';
 import { DEAD_BAR } from '../../scene/kit/sheet/colours.ts';
 import { placed, pointsOfPath } from '../../scene/kit/sheet/marks.ts';
@@ -29,7 +30,7 @@ import { waitsWithoutRings } from './waits.ts';
 
 export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   // The page has the map's sentence.
-  ...pictureFlaws(scene).filter((flaw) => !flaw.includes('no sentence')),
+  ...pictureFlaws(scene, TYPE.xs - 0.01).filter((flaw) => !flaw.includes('no sentence')),
   ...wireFlawsOf(scene),
   ...misplacedPods(scene, watched),
   ...lostNodes(scene, watched),

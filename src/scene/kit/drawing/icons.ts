@@ -5,7 +5,7 @@ const circle = (x: number, y: number, r: number): string =>
 export const ICONS = {
   apiserver: `${circle(10, 10, 3)}${[4, 16].flatMap((x) => [4, 16].map((y) => circle(x, y, 1.5))).join('')}M5.2 5.2l2.6 2.6m7-2.6-2.6 2.6m-7 7 2.6-2.6m7 2.6-2.6-2.6`,
   etcd: 'M4 5c0-3 12-3 12 0s-12 3-12 0v10c0 3 12 3 12 0V5M4 10c0 3 12 3 12 0',
-  scheduler: 'M2 10h4.5l4-5H17m-2.5-2.5L17 5l-2.5 2.5M6.5 10l4 5H15',
+  scheduler: 'M13 3h4v4M7 3H3v4m7 11v-6.5q0-1.5-1-2.5L3 3m9.5 4.5L17 3',
   'controller-manager': 'M3.2 9A7 7 0 0 1 16 6.5M16.5 2.5v4h-4M16.8 11A7 7 0 0 1 4 13.5M3.5 17.5v-4h4',
   cloud: 'M6 15.5a3.6 3.6 0 0 1-.8-7.1 5 5 0 0 1 9.6 0 3.6 3.6 0 0 1-.8 7.1z',
   kubelet: 'M2 10h3.5L8 4l4 12 2.5-6H18',
