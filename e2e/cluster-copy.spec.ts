@@ -37,7 +37,7 @@ async function declineToShare(page: Page, item: string): Promise<void> {
     return dialog.message();
   });
   await chooseInShareMenu(page, item);
-  expect(await warning).toBe(say('runs.shareCopy'));
+  expect(await warning).toBe(say('share.shareCopy'));
 }
 
 const drawn = (page: Page, name: string): Locator => page.locator(`[data-part$="/${name}"]`).first();
@@ -55,8 +55,7 @@ test('a dump opens as its cluster, which outlives a reload and is shared only af
   await expect(drawn(page, 'node-1')).toBeVisible();
 
   await declineToShare(page, say('commands.copy-link'));
-  await expect(page.getByText(say('runs.keptPrivate')).first()).toBeVisible();
-  await declineToShare(page, say('commands.save-run'));
+  await expect(page.getByText(say('share.keptPrivate')).first()).toBeVisible();
   // Only a run in which something has happened can be embedded.
   await cutPower(page, 'node-1');
   await declineToShare(page, say('commands.copy-embed'));

@@ -123,7 +123,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   await chooseInShareMenu(page, say('commands.save-run'));
   const file = await (await download).path();
   await chooseInShareMenu(page, say('commands.copy-link'));
-  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
+  await expect(page.getByText(say('share.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain('#run=');
 

@@ -99,7 +99,7 @@ test('a link to a long run shows its picture while the run is replayed', { tag: 
   await engineHasTakenOver(page);
   await advance(page, 90);
   await chooseInShareMenu(page, say('commands.copy-link'));
-  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
+  await expect(page.getByText(say('share.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link.length).toBeLessThan(10_000);
 

@@ -43,7 +43,7 @@ test('the full page works from a file: the terminal, a reload, a link and anothe
   expect(page.workers()).toHaveLength(1);
 
   await chooseInShareMenu(page, say('commands.copy-link'));
-  await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
+  await expect(page.getByText(say('share.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain(`${alone()}#run=`);
   await page.goto(link);

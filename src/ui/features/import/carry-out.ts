@@ -10,10 +10,9 @@ import { TEXT } from '../../../own-app/wording/text.ts';
 import { attempt } from '../../session/cluster.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
+import { mayShare, SHARE, sharing } from '../../session/sharing.ts';
 import { openEditorWith, openView, showTab } from '../../session/view.ts';
 import { loadPicture } from '../../stage/Diagram.tsx';
-import { mayShare, sharing } from '../runs/sharing.ts';
-import { TEXT as RUNS } from '../runs/text.ts';
 import { callImport } from './call.ts';
 import { destinationOf, isLoose, type Situation } from './destination.ts';
 import { rememberImport } from './last-import.ts';
@@ -36,7 +35,7 @@ export async function carryOut(
   let plan = planned ?? (await callImport(session, 'planImport', request));
   if (plan.steps.length === 0) throw new Error(TEXT.nothingBuilt);
   const { options, isLarger } = destinationOf(situation, plan);
-  if (options && sharing(session).isLive && !mayShare({ options })) throw new Error(RUNS.keptPrivate);
+  if (options && sharing(session).isLive && !mayShare({ options })) throw new Error(SHARE.keptPrivate);
   if (options) await replaceCluster(session, options);
   // The plan holds if it was made for the cluster that gets the app. Added workers need the assumed labels too.
   const isForAnother = present?.holds !== 'nothing' && (options === undefined) !== (request.emptied === undefined);

@@ -4,9 +4,9 @@ import { listed } from '../../../words/lists.ts';
 import { saveFile } from '../../kit/files.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { mayShare } from '../../session/sharing.ts';
 import { expiringJobsIn } from './expiring-jobs.ts';
 import { TEXT } from './later-text.ts';
-import { mayShare } from './sharing.ts';
 
 const FILE = 'orrery.yaml';
 

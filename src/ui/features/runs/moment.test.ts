@@ -1,9 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { SHARE, sharing } from '../../session/sharing.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { followMoment, openMoment } from './moment.ts';
-import { sharing } from './sharing.ts';
-import { TEXT } from './text.ts';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -39,6 +38,6 @@ it('asks before it opens the copy of a real cluster in front of a class', async 
   vi.stubGlobal('confirm', () => false);
   const until = { at: 0, after: 0 };
   const run = { format: 'orrery-run', version: 2, options: { seed: 1, copy: '[]' }, inputs: [], until };
-  await expect(openMoment(session, JSON.stringify(run))).rejects.toThrow(TEXT.keptPrivate);
+  await expect(openMoment(session, JSON.stringify(run))).rejects.toThrow(SHARE.keptPrivate);
   vi.unstubAllGlobals();
 });

@@ -11,11 +11,10 @@ import type { PlaybackState } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import { keepRowOrder, rowOrderOf } from '../../session/row-order.ts';
 import type { Session } from '../../session/session.ts';
+import { mayShare, SHARE, sharing } from '../../session/sharing.ts';
 import { tell } from '../../session/story.ts';
 import { openView, select, setChoice } from '../../session/view.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
-import { mayShare, sharing } from './sharing.ts';
-import { TEXT as RUNS } from './text.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
 export async function takeMoment(session: Session, isQuick = false): Promise<Moment> {
@@ -55,7 +54,7 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 /** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
 export async function openMoment(session: Session, text: string): Promise<void> {
   const { picture, ...moment } = readMoment(text);
-  if (sharing(session).isLive && !mayShare(moment)) throw new Error(RUNS.keptPrivate);
+  if (sharing(session).isLive && !mayShare(moment)) throw new Error(SHARE.keptPrivate);
   session.past.setState({ picture });
   const { telling, lesson } = moment.sight;
   const openLesson = lesson === undefined ? undefined : await lessonSupport()?.fetchSaved(session, moment.sight);

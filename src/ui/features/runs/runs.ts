@@ -1,10 +1,7 @@
-import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
+import { chooseFile, saveFile } from '../../kit/files.ts';
 import { expectRun } from '../../session/load-run.ts';
-import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import type { Moment } from './read.ts';
-import { mayShare } from './sharing.ts';
-import { TEXT } from './text.ts';
 
 /** How the address of a shared run begins. */
 const FRAGMENT = '#run=';
@@ -20,48 +17,10 @@ async function currentRun(session: Session): Promise<Moment> {
   return detour ? { ...moment, sight } : moment;
 }
 
-/** Rejects if the user decides to keep it private. */
-async function runToShare(session: Session): Promise<Moment> {
-  const run = await currentRun(session);
-  if (!mayShare(run)) throw new Error(TEXT.keptPrivate);
-  return run;
-}
-
-/** Puts the run on the clipboard, for a report. */
-export const copyRun = (session: Session): Promise<void> => copyText(runToShare(session).then((run) => textOfRun(run)));
-
 /** Hands the run to the browser as a file. */
 export async function saveRun(session: Session): Promise<void> {
   const run = await currentRun(session);
-  if (mayShare(run)) saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
-}
-
-/** An address that replays the run up to what is shown. */
-export async function linkOfRun(session: Session): Promise<string> {
-  const run = await runToShare(session);
-  const [{ fragmentOf }, { pictureForLink }] = await Promise.all([moments(), import('./link-picture.ts')]);
-  // A run that fits into a link only without its picture goes without.
-  const fragment = await fragmentOf({ ...run, picture: await pictureForLink(session, run) }).catch(() =>
-    fragmentOf(run),
-  );
-  return `${location.origin}${location.pathname}${fragment}`;
-}
-
-/** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */
-export async function copyLink(session: Session): Promise<void> {
-  const link = linkOfRun(session);
-  try {
-    await copyText(link);
-    say(session, TEXT.linkCopied);
-  } catch {
-    await link.then(
-      (address) => {
-        history.replaceState(null, '', address);
-        say(session, TEXT.linkInAddress);
-      },
-      (error: Error) => say(session, TEXT.noLink(error.message)),
-    );
-  }
+  saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
 }
 
 /** Lets the reader choose a saved run, and replays it. */

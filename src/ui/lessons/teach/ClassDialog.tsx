@@ -1,6 +1,5 @@
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import { mayShare } from '../../features/runs/sharing.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -10,6 +9,7 @@ import { offerOf } from '../../kit/offer.ts';
 import { optionsOf } from '../../kit/options.tsx';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
+import { mayShare } from '../../session/sharing.ts';
 import styles from './ClassDialog.module.css';
 import { brokerProblem, classLink, isLoopback, pageAddresses } from './class-link.ts';
 import { Poll } from './Poll.tsx';

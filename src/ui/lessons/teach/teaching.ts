@@ -1,12 +1,12 @@
 import { isKey, newSecret } from '../../../classroom/seal.ts';
 import { Teacher } from '../../../classroom/teacher.ts';
-import { sharing } from '../../features/runs/sharing.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { perSession } from '../../session/per-session.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { sharing } from '../../session/sharing.ts';
 import { feedStage } from './feed.ts';
 import { roomStore, TEACHING } from './room.ts';
 import { questionNow, type TeachersScreen } from './scene.ts';

@@ -2,10 +2,10 @@ import { toPayload } from '../../../../runs/file/payload.ts';
 import { runToPayload } from '../../../../runs/file/run-file.ts';
 import { say } from '../../../../words/index.ts';
 import { takeMoment } from '../../../features/runs/moment.ts';
-import { mayShare } from '../../../features/runs/sharing.ts';
 import { clockText } from '../../../kit/time.ts';
 import { lessonStore, linkedNameOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
+import { mayShare } from '../../../session/sharing.ts';
 import { TEXT } from '../text.ts';
 import type { Story } from './recipes.ts';
 

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import english from '../../../../languages/en/app/report.json';
 import { SINGLE_FILE_SITE } from '../../../../single-file/scope.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
-import { linkOfRun } from '../../../features/runs/runs.ts';
+import { linkOfRun } from '../../../features/share/link.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';

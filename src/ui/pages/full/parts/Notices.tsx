@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
-import { copyRun, saveRun } from '../../../features/runs/runs.ts';
+import { saveRun } from '../../../features/runs/runs.ts';
+import { copyRun } from '../../../features/share/link.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
