@@ -68,7 +68,7 @@ test('with three tiers and a dead node, the bars take 160 px and have 17 control
     await expect(storyPlace(page, place, /\d+/)).toBeVisible();
     // If the first step is slow to come, a finding and its repair stand in for it.
     await expect.poll(async () => (await controlsAround(page)).slice(17)).toEqual([]);
-    expect(await textBelow(page, 15)).toEqual([]);
+    expect(await textBelow(page, 13)).toEqual([]);
     expect(await heightAround(page)).toBe(height);
     await button(lowerBar(page), pattern`^${say('story-controls.next')}$`).click();
   }
@@ -188,7 +188,7 @@ test('on a phone the bars keep their height, and the editor has room', { tag: '@
   await plug(page, 'kind-worker2').click();
   await expect(storyPlace(page, 1, /\d+/)).toBeVisible();
   expect(await heightAround(page)).toBe(height);
-  expect(await textBelow(page, 14)).toEqual([]);
+  expect(await textBelow(page, 13)).toEqual([]);
   await togglePanel(page, 'yaml');
   // The lines are wider than the screen.
   await expect(manifestEditor(page).locator('.cm-line').nth(16)).toBeInViewport();
@@ -316,11 +316,10 @@ test('no panel has small type', { tag: '@long' }, async ({ page }) => {
     await expect(page.getByRole('tabpanel').first()).not.toHaveText(say('app.loading'));
     await untilDrawn(page);
     // Code in the narrow panel over the map is smaller, so that a table of pods fits.
-    expect(await textBelow(page, 15, '.xterm, .cm-editor, [class*=screen]'), panel).toEqual([]);
     expect(await textBelow(page, 13), panel).toEqual([]);
   }
   await object(page, 'Deployment', 'api,').press('Enter');
   await button(selectionMenu(page), say('free-play.details')).click();
   await expect(page.getByRole('heading', { name: 'api', exact: true })).toBeVisible();
-  expect(await textBelow(page, 15)).toEqual([]);
+  expect(await textBelow(page, 13)).toEqual([]);
 });

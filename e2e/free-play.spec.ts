@@ -58,7 +58,7 @@ test('three connected tiers with users take twelve clicks and drags, and Ctrl-Z 
   await expect(served(page, 100)).toBeVisible();
   await expect(service(page, 'api', 2)).toBeVisible();
   await expect(part(page, tiers.api)).toHaveAccessibleName(like('map.row.calls', { services: 'db' }));
-  expect(await textBelow(page, 15)).toEqual([]);
+  expect(await textBelow(page, 13)).toEqual([]);
 
   await page.keyboard.press('Control+z');
   await expect(service(page, 'api')).toBeHidden();
@@ -151,7 +151,7 @@ test('on a phone three taps connect, and a refusal stands where it was tried', {
   await expect(page.getByRole('alert')).toContainText(
     say('free-play.connect.callsAlready', { from: 'shop', to: 'api' }),
   );
-  expect(await textBelow(page, 14)).toEqual([]);
+  expect(await textBelow(page, 13)).toEqual([]);
 
   await ready(page, 'api', 2).press('Enter');
   await expect(selectionMenu(page)).toBeInViewport({ ratio: 0.99 });

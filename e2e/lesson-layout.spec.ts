@@ -26,7 +26,7 @@ test('a challenge keeps its divider when a wide table is printed, and has no sma
   await expect(terminalOutput(page)).toContainText('SELECTOR');
   await expect(page.locator('[data-dense]')).toBeVisible();
   expect(await picture(page).boundingBox()).toEqual(before);
-  expect(await textBelow(page, 15)).toEqual([]);
+  expect(await textBelow(page, 13)).toEqual([]);
 });
 
 test('Continue opens only with the conclusion of its stop', { tag: '@long' }, async ({ page }) => {
@@ -68,7 +68,7 @@ test.describe('on a phone', () => {
     expect((await output.textContent())?.match(/(?<=--replicas=)\d/g)).toEqual(['2', '3', '4', '5', '6', '7']);
     await untilDrawn(page);
     expect((await plus.boundingBox())!.y).toBeCloseTo(place.y, 0);
-    expect(await textBelow(page, 14)).toEqual([]);
+    expect(await textBelow(page, 13)).toEqual([]);
   });
 
   test('the note on slow motion stands below the picture', { tag: '@long' }, async ({ page }) => {

@@ -5,8 +5,8 @@ import { SYSTEM_COLOUR } from '../scene/kit/colours.ts';
 import type { Colour } from '../scene/kit/scene.ts';
 import { objectsIn } from './files.ts';
 
-const IN_TURN = ['aqua', 'lilac', 'ocean', 'pink', 'iris', 'sky'];
-const OF_VERSIONS = ['var(--app-pink)', 'var(--app-iris)', 'var(--app-sky)'];
+const IN_TURN = ['aqua', 'lilac', 'ocean', 'lime', 'iris', 'sky'];
+const OF_VERSIONS = ['var(--app-lime)', 'var(--app-iris)', 'var(--app-sky)'];
 /** The two halves of a blue-green release look as they are called. */
 const NAMED: Readonly<Partial<Record<string, Colour>>> = { blue: 'var(--app-ocean)', green: '#7fdca0' };
 

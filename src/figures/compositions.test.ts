@@ -93,7 +93,7 @@ it('a rollout has two ReplicaSets, in the colours of their pods', { tags: 'long'
   const { scene } = wide.find((frame) => idsIn(frame.scene, 'Pod/').length === 2) as FilmFrame;
   const huesOf = (start: string): unknown[] =>
     scene.boxes.flatMap(({ id, marks }) => (id.startsWith(start) ? /app-\w+/.exec(JSON.stringify(marks))?.[0] : []));
-  expect(huesOf('ReplicaSet/').sort()).toEqual(['app-aqua', 'app-pink']);
+  expect(huesOf('ReplicaSet/').sort()).toEqual(['app-aqua', 'app-lime']);
 });
 
 it('cards say what their objects are for', { tags: 'long' }, () => {

@@ -18,8 +18,8 @@ it("colours are those of the page's themes", () => {
   expect(paletteOf().colour(CANVAS)).toBe('#fbfcfd');
   expect(paletteOf({ theme: 'dark' }).colour(BRAND)).toBe('#6c9dff');
   expect(paletteOf({ theme: 'contrast' }).colour(BRAND)).toBe('#0037b3');
-  expect(paletteOf().colour(pale(APP_COLOURS[0] as string))).toBe('#dcf7fb');
-  expect(paletteOf().colour(mix(BRAND, 20, 'transparent'))).toBe('#326ce533');
+  expect(paletteOf().colour(pale(APP_COLOURS[0] as string))).toBe('#e6f9fc');
+  expect(paletteOf().colour(mix(BRAND, 20, 'transparent'))).toBe('#2f66e033');
   expect(paletteOf({ tokens: { '--brand': 'rgb(20, 97, 73)' } }).colour(BRAND)).toBe('#146149');
   expect(() => paletteOf({ tokens: { '--brand': 'reddish' } }).colour(BRAND)).toThrow('"reddish" is not a colour');
 });

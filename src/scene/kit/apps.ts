@@ -207,7 +207,7 @@ const USUAL = [
 const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
 
 /** For each place in `APP_COLOURS`, that of the colour which is most easily taken for it. */
-const LOOK_ALIKES = [0, 4, 2, 5, 1, 3];
+const LOOK_ALIKES = [5, 4, 2, 3, 1, 0];
 
 /** A Deployment names its ReplicaSets after itself and their `pod-template-hash`, and they name their pods. */
 function deploymentNameOf({ kind, metadata }: KubernetesObject): string | undefined {

@@ -21,9 +21,10 @@ export const GOOD = 'var(--good)';
 export const WARN = 'var(--warn)';
 export const BAD = 'var(--bad)';
 export const BAD_SURFACE = 'var(--bad-surface)';
+export const BAD_LINE = 'var(--bad-line)';
 
-/** Only apps have hues, as light fills. None is green, amber or red like a status. */
-export const APP_COLOURS: readonly Colour[] = ['aqua', 'lilac', 'pink', 'sky', 'iris', 'ocean'].map(
+/** Only apps have hues, as light fills. None is pink, amber or red like a fault. */
+export const APP_COLOURS: readonly Colour[] = ['aqua', 'lilac', 'lime', 'sky', 'iris', 'mint'].map(
   (name) => `var(--app-${name})`,
 );
 export const SYSTEM_COLOUR = 'var(--app-system)';
@@ -31,6 +32,16 @@ export const SYSTEM_COLOUR = 'var(--app-system)';
 /** `percent` of a colour, and the rest of another. */
 export const mix = (colour: Colour, percent: number, rest: Colour = SURFACE): Colour =>
   `color-mix(in srgb, ${colour} ${percent}%, ${rest})`;
+
+/** The darker shade of an app's colour, for outlines and beads. An author's own colour has no token for it. */
+export const inkOf = (colour: Colour): Colour =>
+  colour.includes('var(--app-') ? colour.replaceAll(/var\(--app-\w+/g, '$&-ink') : mix(colour, 60, ON_APP);
+
+/** A glyph on a tile of an app's colour. */
+export const deepOf = (colour: Colour): Colour => mix(colour, 22, ON_APP);
+
+/** A pipe to an app. */
+export const pipeOf = (colour: Colour): Colour => mix(inkOf(colour), 34, CANVAS);
 
 /** An app's colour for what belongs to an older revision. */
 export const pale = (colour: Colour): Colour => mix(colour, 22);

@@ -28,7 +28,7 @@ export const signOf = (sign: Sign): Item => glyph(...SIGNS[sign], 15);
 export const BY_ROLE: Readonly<Record<NonNullable<Part['role']> | 'app', readonly [d: string, colour: Colour]>> = {
   app: [GLYPHS.box, 'var(--app-sky)'],
   front: [GLYPHS.box, 'var(--app-sky)'],
-  store: [GLYPHS.database, 'var(--app-pink)'],
+  store: [GLYPHS.database, 'var(--app-lime)'],
   queue: [GLYPHS.mail, 'var(--app-lilac)'],
   telemetry: [GLYPHS.activity, SYSTEM_COLOUR],
   tool: [GLYPHS.settings, SYSTEM_COLOUR],

@@ -21,7 +21,7 @@ const contrast = (one: Channels, other: Channels): number =>
 
 const WHITE: Channels = [255, 255, 255];
 const BLACK: Channels = [0, 0, 0];
-const BLUE = { light: [50, 108, 229], dark: [108, 157, 255] };
+const BLUE = { light: [47, 102, 224], dark: [108, 157, 255] };
 /** What a browser gives a link that the site has not styled. */
 const UNSTYLED_LINK = /^#(0000ee|9e9eff|00cadb)$/;
 
