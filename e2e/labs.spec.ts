@@ -190,10 +190,10 @@ echo '${html}' | kubectl exec -i web -- tee /usr/share/nginx/html/index.html\nku
     await tab(page, 'lab.tabs.browser').click();
     await panelOf(page).getByRole('button', { name: 'localhost:8080' }).click();
     await panelOf(page).frameLocator('iframe').getByText('Go').click();
-    const address = panelOf(page).getByLabel(say('lab.browser.address'));
+    const address = panelOf(page).getByLabel(say('browser.address'));
     await address.fill('example.org');
     await address.press('Enter');
-    await expect(panelOf(page).getByText(like('lab.browser.outside'))).toBeVisible();
+    await expect(panelOf(page).getByText(like('browser.outside'))).toBeVisible();
     expect(answered.filter((url) => /spy|example\.org/.test(url))).toEqual([]);
     await expect(page).toHaveTitle('Workshop');
   });
@@ -215,7 +215,7 @@ sleep 5`;
     await press(runButton(page, 'kubectl apply'));
     for (const name of ['Port', 'Host']) {
       await page.getByRole('link', { name }).click();
-      await expect(panelOf(page).locator('[aria-busy=false]')).toContainText(like('lab.browser.atNode'));
+      await expect(panelOf(page).locator('[aria-busy=false]')).toContainText(like('browser.atNode'));
       await expect(panelOf(page).frameLocator('iframe').locator('body')).toContainText('Welcome to nginx!');
     }
   });

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { Browser } from '../../../features/browser/Browser.tsx';
 import { perform } from '../../../features/diagram/perform.ts';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
 import { Terminal } from '../../../features/terminal/Terminal.tsx';
@@ -18,7 +19,6 @@ import { useSession } from '../../../session/context.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
 import { Diagram } from '../../../stage/Diagram.tsx';
 import type { LabSite } from '../api.ts';
-import { Browser } from './Browser.tsx';
 import { NameDialog, StartAgainDialog } from './Dialogs.tsx';
 import { Files } from './Files.tsx';
 import { openInOrrery } from './open-in-orrery.ts';

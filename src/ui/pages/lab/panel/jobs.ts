@@ -8,13 +8,13 @@ import { absolutePath, type Desk, type Ending, isNested, suitsNestedShell, Typis
 import { LAPTOP_HOME } from '../../../../model/laptop.ts';
 import type { TerminalView } from '../../../../model/protocol/terminal.ts';
 import { allOf } from '../../../../words/lists.ts';
+import { nodeBehindLocalhost } from '../../../features/browser/browse.ts';
 import { lastCommandAt, lookAt } from '../../../features/terminal/run.ts';
 import { act, showTerminal, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 import type { JobState } from '../api.ts';
-import { nodeBehindLocalhost } from './browse.ts';
 import { reads, sourceOf } from './needed-files.ts';
 import { choose } from './questions.ts';
 import { labStore, moment, notify, setState } from './store.ts';

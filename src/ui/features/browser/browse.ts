@@ -1,14 +1,13 @@
 /** The lab's browser asks with curl, at a terminal that is not shown. Its requests are part of the run like any other. */
 
-import { Queue } from '../../../../client/queue.ts';
-import type { Ingress, Node, Pod, Service } from '../../../../model/api/generated/types.ts';
-import { quoted } from '../../../../model/text/shell-word.ts';
-import { plain } from '../../../features/terminal/paint.ts';
-import { lookAt } from '../../../features/terminal/run.ts';
-import { createImmerStore } from '../../../kit/immer-store.ts';
-import { perSession } from '../../../session/per-session.ts';
-import type { Session } from '../../../session/session.ts';
-import { moment } from './store.ts';
+import { Queue } from '../../../client/queue.ts';
+import type { Ingress, Node, Pod, Service } from '../../../model/api/generated/types.ts';
+import { quoted } from '../../../model/text/shell-word.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
+import { plain } from '../terminal/paint.ts';
+import { lookAt } from '../terminal/run.ts';
 import { TEXT } from './text.ts';
 
 const TERMINAL = 'lesson-browser';
@@ -32,7 +31,7 @@ export function browse(session: Session, typed: string): Promise<void> {
   const address = typed.trim().replace(/^(?!https?:\/\/)/, 'http://');
   browserStore(session).setState({ address, isLoading: true });
   return requestsOf(session).add(async () => {
-    const answer = URL.canParse(address) ? await ask(session, new URL(address)) : { error: TEXT.browser.noAddress };
+    const answer = URL.canParse(address) ? await ask(session, new URL(address)) : { error: TEXT.noAddress };
     browserStore(session).setState({ answer, isLoading: false });
   });
 }
@@ -89,8 +88,8 @@ async function request(session: Session, url: URL, flags: string): Promise<Answe
     view.hasUnread || view.waitsFor !== 'command';
     view = await lookAt(session, TERMINAL)
   ) {
-    if (view.download !== undefined) return type('\x03').then(() => ({ error: TEXT.browser.outside(url.host) }));
-    await moment();
+    if (view.download !== undefined) return type('\x03').then(() => ({ error: TEXT.outside(url.host) }));
+    await new Promise((resolve) => setTimeout(resolve, 40));
   }
   const { text, status } = await source.query({ ask: 'terminal', id: TERMINAL, since: from });
   const output = plain(text).replaceAll('\r', '').replace(/^.*\n/, '').replace(/\$ $/, '');

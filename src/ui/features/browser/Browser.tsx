@@ -1,12 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { translatedOutput } from '../../../../words/output.ts';
-import { Button } from '../../../kit/Button.tsx';
-import { useSession } from '../../../session/context.ts';
+import { translatedOutput } from '../../../words/output.ts';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
+import { useNow } from '../../session/selectors.ts';
+import { useAnswer } from '../../session/use-answer.ts';
+import styles from './Browser.module.css';
 import { type Answer, addressesIn, browse, browserStore } from './browse.ts';
-import styles from './Panel.module.css';
 import { TEXT } from './text.ts';
-import { useLaptop } from './use-laptop.ts';
 
 /** A page of the reader's app may load nothing. Its frame runs no scripts either. */
 const LOADS_NOTHING = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:"><base target="_blank">`;
@@ -16,7 +17,7 @@ export function Browser(): ReactNode {
   const session = useSession();
   const { address, answer, isLoading } = useStore(browserStore(session));
   const [edited, setEdited] = useState<string>();
-  const ports = useLaptop()?.ports ?? [];
+  const ports = useAnswer({ ask: 'laptop' }, useNow(500))?.ports ?? [];
   const known = [...new Set([...ports.map((port) => `localhost:${port}`), ...addressesIn(session)])];
   const go = (to: string): void => {
     setEdited(undefined);
@@ -32,7 +33,7 @@ export function Browser(): ReactNode {
         }}
       >
         <input
-          aria-label={TEXT.browser.address}
+          aria-label={TEXT.address}
           placeholder="localhost:8080"
           value={edited ?? address}
           onChange={({ target }) => setEdited(target.value)}
@@ -47,14 +48,14 @@ export function Browser(): ReactNode {
           ))}
         </datalist>
         <Button small type="submit">
-          {answer === undefined || edited !== undefined ? TEXT.browser.open : TEXT.browser.reload}
+          {answer === undefined || edited !== undefined ? TEXT.open : TEXT.reload}
         </Button>
       </form>
       <div className={styles.answer} aria-busy={isLoading} aria-live="polite">
         {answer !== undefined && <Answered answer={answer} />}
         {(answer === undefined || 'error' in answer) && !isLoading && (
           <div className={styles.choices}>
-            {known.length === 0 && <p>{TEXT.browser.empty}</p>}
+            {known.length === 0 && <p>{TEXT.empty}</p>}
             {known.map((one) => (
               <Button key={one} small onClick={() => go(one)}>
                 {one}
@@ -72,10 +73,10 @@ function Answered({ answer }: { readonly answer: Answer }): ReactNode {
   const { status, isHtml, body, node } = answer;
   return (
     <>
-      {node !== undefined && <p className={styles.choices}>{TEXT.browser.atNode(node)}</p>}
+      {node !== undefined && <p className={styles.choices}>{TEXT.atNode(node)}</p>}
       {!status.startsWith('2') && <p className={styles.failure}>{status}</p>}
       {isHtml ? (
-        <iframe title={TEXT.browser.page} sandbox="" srcDoc={LOADS_NOTHING + body} />
+        <iframe title={TEXT.page} sandbox="" srcDoc={LOADS_NOTHING + body} />
       ) : (
         <pre>{translatedOutput(body)}</pre>
       )}
