@@ -101,9 +101,10 @@ test('presenting fetches the whole copy in the reader’s language', async ({ pa
   await asReturning(page);
   await page.goto('index.html?paused&lang=de');
   await button(upperBar(page), say('commands.present', {}, 'de')).click();
-  await expect(page.locator('[popover][role=status]')).toBeVisible(INSTALLS);
+  const whole = expect.arrayContaining([UNUSED, '/languages/de/etcd.js']);
+  await expect.poll(() => keptFiles(page), INSTALLS).toEqual(whole);
   const files = await keptFiles(page);
-  expect(files).toEqual(expect.arrayContaining([UNUSED, '/languages/de/etcd.js']));
+  await expect(page.locator('[popover][role=status]')).toBeHidden();
   expect(files.filter((path) => /languages\/(es|zh)/.test(path))).toEqual([]);
 });
 

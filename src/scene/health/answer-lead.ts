@@ -15,14 +15,14 @@ export interface DividedAnswer {
 const lengthOf = (lines: readonly AnswerLine[]): number => lines.reduce((sum, { text }) => sum + wordCount(text), 0);
 
 /** The weightiest clause leads, together with the next decisive ones if they fit. Both parts keep the order of time. */
-export function divided(lines: readonly AnswerLine[]): DividedAnswer {
+export function divided(lines: readonly AnswerLine[], mostWords = MOST_LEAD_WORDS): DividedAnswer {
   const chosen: AnswerLine[] = [];
   const byWeight = lines.toSorted(
     (a, b) => Number(b.isDecisive) - Number(a.isDecisive) || (a.rank ?? 0) - (b.rank ?? 0),
   );
   for (const line of byWeight) {
     const isWanted = line.isDecisive || lengthOf(chosen) < FEW_WORDS;
-    if (chosen.length > 0 && !(isWanted && lengthOf([...chosen, line]) <= MOST_LEAD_WORDS)) break;
+    if (chosen.length > 0 && !(isWanted && lengthOf([...chosen, line]) <= mostWords)) break;
     chosen.push(line);
   }
   return { lead: lines.filter((line) => chosen.includes(line)), rest: lines.filter((line) => !chosen.includes(line)) };

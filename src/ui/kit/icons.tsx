@@ -2,14 +2,11 @@ import type { ReactNode } from 'react';
 
 /** Drawn here, so that no icon font or package has to load. All on a 16 px grid, in the colour of the text. */
 const SHAPES = {
-  play: <path d="M4.5 2.8v10.4c0 .6.7 1 1.2.6l8-5.2a.7.7 0 0 0 0-1.2l-8-5.2a.8.8 0 0 0-1.2.6z" fill="currentColor" />,
-  pause: <path d="M4 2.5h2.7v11H4zm5.3 0H12v11H9.3z" fill="currentColor" stroke="none" />,
-  idle: (
-    <path
-      d="M2 3.2v9.6c0 .5.6.8 1 .5l5-4v3.5c0 .5.6.8 1 .5l5.6-4.7a.8.8 0 0 0 0-1.2L9 2.7a.6.6 0 0 0-1 .5v3.5l-5-4a.6.6 0 0 0-1 .5z"
-      fill="currentColor"
-    />
-  ),
+  play: <path d="M4.5 3v10l8.2-5z" />,
+  pause: <path d="M3.8 3h2.7v10H3.8zm5.7 0h2.7v10H9.5z" />,
+  idle: <path d="M1.8 3.8v8.4L7.4 8zm6.8 0v8.4L14.2 8z" />,
+  layers: <path d="M8 1.8 1.8 4.8 8 7.8l6.2-3zM1.8 8 8 11l6.2-3M1.8 11.2l6.2 3 6.2-3" />,
+  well: <path d="m5.6 8.1 1.7 1.7 3.1-3.4M8 1.8a6.2 6.2 0 1 0 0 12.4A6.2 6.2 0 0 0 8 1.8z" />,
   branch: <path d="M4.5 2v12M4.5 10c0-3 6.5-1.5 6.5-5M9 6.5l2-2 2 2" />,
   history: <path d="M2.5 8a5.5 5.5 0 1 0 1.8-4.1L2.5 5.5m0-3v3h3M8 5v3.3l2.2 1.3" />,
   undo: <path d="M5.5 3 2.5 6l3 3m-3-3h7a3.5 3.5 0 0 1 0 7H6" />,

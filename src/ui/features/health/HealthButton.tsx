@@ -9,7 +9,7 @@ import styles from './HealthButton.module.css';
 export type Tone = 'good' | 'plain' | 'warn' | 'bad';
 
 const ICONS: Readonly<Record<Tone, IconName>> = {
-  good: 'check',
+  good: 'well',
   plain: 'clock',
   warn: 'warning',
   bad: 'warning',
@@ -32,7 +32,7 @@ export function HealthButton({ tone, text }: HealthButtonProps): ReactNode {
       title={`${TEXT.title}: ${text}`}
       onClick={() => view.setState({ sheet: isOpen ? null : 'health', selection: null })}
     >
-      <Icon name={ICONS[tone]} size={14} />
+      <Icon name={ICONS[tone]} />
       <span className={styles.text}>{text}</span>
     </button>
   );

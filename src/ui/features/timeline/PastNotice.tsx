@@ -1,12 +1,11 @@
 import { useStore } from 'zustand';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Icon } from '../../kit/icons.tsx';
+import { Notice } from '../../kit/Notice.tsx';
 import { useSession } from '../../session/context.ts';
 import { returnToNewest } from '../../session/seek.ts';
 import { useIsPast, useNow, usePast, usePlayback } from '../../session/selectors.ts';
 import { isNewestStory } from '../../session/story.ts';
-import styles from './PastNotice.module.css';
 import { TEXT } from './text.ts';
 
 /** Says that what is shown is not the newest moment, and that an act has begun a branch. */
@@ -34,14 +33,15 @@ function InThePast() {
   const session = useSession();
   const now = useNow(100);
   const newest = usePlayback((state) => state.newest);
+  const back = (
+    <Button small onClick={() => returnToNewest(session)}>
+      {TEXT.toNewest}
+    </Button>
+  );
   return (
-    <section className={styles.notice} aria-label={TEXT.pastLabel} title={TEXT.pastHint}>
-      <Icon name="history" />
-      <p>{TEXT.past(durationText(Math.max(0, newest - now)))}</p>
-      <Button small onClick={() => returnToNewest(session)}>
-        {TEXT.toNewest}
-      </Button>
-    </section>
+    <Notice icon="history" label={TEXT.pastLabel} title={TEXT.pastHint} acts={back}>
+      {TEXT.past(durationText(Math.max(0, newest - now)))}
+    </Notice>
   );
 }
 
@@ -53,20 +53,18 @@ function Begun() {
   const parent = known?.branches.find(({ id }) => id === branch?.parent);
   if (branch === undefined || parent === undefined || known?.current !== begun) return null;
   const close = (): void => session.past.setState({ begun: undefined });
+  const goBack = (): void => {
+    close();
+    session.source.seek(Number.MAX_VALUE, parent.id);
+  };
+  const back = (
+    <Button small onClick={goBack}>
+      {TEXT.back(parent.name)}
+    </Button>
+  );
   return (
-    <section className={styles.notice} role="status">
-      <Icon name="branch" />
-      <p>{TEXT.begun(branch.name, parent.name)}</p>
-      <Button
-        small
-        onClick={() => {
-          close();
-          session.source.seek(Number.MAX_VALUE, parent.id);
-        }}
-      >
-        {TEXT.back(parent.name)}
-      </Button>
-      <Button small look="plain" icon="close" label={TEXT.close} onClick={close} />
-    </section>
+    <Notice icon="branch" acts={back} onClose={close}>
+      {TEXT.begun(branch.name, parent.name)}
+    </Notice>
   );
 }

@@ -52,6 +52,10 @@ export default function Scrubber() {
     painter.current?.hold(false);
     setTip(undefined);
   };
+  const leave = (): void => {
+    painter.current?.pointAt(false);
+    setTip(undefined);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (!moveByKey(session, event.key)) return;
     event.preventDefault();
@@ -71,7 +75,8 @@ export default function Scrubber() {
       }
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onPointerLeave={() => setTip(undefined)}
+      onPointerEnter={() => painter.current?.pointAt(true)}
+      onPointerLeave={leave}
       onPointerUp={release}
       onPointerCancel={release}
       onKeyDown={onKeyDown}

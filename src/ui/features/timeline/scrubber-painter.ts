@@ -1,31 +1,37 @@
 import type { Mark } from '../../../model/cluster.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
+import { clamp } from '../../../scene/kit/geometry.ts';
 import { resolveColours } from './palette.ts';
 import { type RunScale, runScale } from './run-scale.ts';
 import { Strip } from './strip.ts';
 
-const THICKNESS = 6;
-/** A mark's tick reaches so far below the line. */
-const TICK = 3;
+const THICKNESS = 4;
+/** The radius of an act's dot. */
+const DOT = 3;
 /** How near the pointer has to be to a mark. */
 const REACH = 6;
-const KNOB = 7;
+/** The radius of the playhead: at the newest moment, and while it is in use. */
+const KNOB = { atRest: 4.5, inUse: 7 };
 const COLOURS = {
   line: '--line',
   ink: '--ink-soft',
-  served: '--served',
+  served: '--good-line',
   bad: '--bad',
   brand: '--brand',
 } as const;
 
 type Colours = Record<keyof typeof COLOURS, string>;
 
-/** Draws the whole run as one line: green while requests were served, red while some failed, and a tick for each act. */
+/**
+ * Draws the whole run as one line with a playhead. In a cluster with users the line is green, and red while some of
+ * their requests failed. The acts appear as dots while the line is pointed at, which also explains them.
+ */
 export class ScrubberPainter extends Strip {
   #colours: Colours | undefined;
   #scale: RunScale = runScale([], 0, 0, 0);
   /** While the playhead is dragged nothing moves under the pointer. */
   #held = false;
+  #isPointedAt = false;
 
   override start(): () => void {
     return super.start((redraw) => this.session.past.subscribe(redraw));
@@ -46,13 +52,18 @@ export class ScrubberPainter extends Strip {
     return this.#scale.timeAt(x);
   }
 
-  /** What was done where the pointer is: a tick stands for all that happened within a few pixels. */
+  /** What was done where the pointer is: a dot stands for all that happened within a few pixels. */
   marksAt(x: number): readonly Mark[] {
     return this.session.mirror.record.marks.filter(({ at }) => Math.abs(this.#scale.xOf(at) - x) <= REACH);
   }
 
   hold(held: boolean): void {
     this.#held = held;
+    this.ask();
+  }
+
+  pointAt(isPointedAt: boolean): void {
+    this.#isPointedAt = isPointedAt;
     this.ask();
   }
 
@@ -67,20 +78,23 @@ export class ScrubberPainter extends Strip {
     if (!this.#held) this.#scale = runScale(this.#busyTimes(), 0, newest, this.width);
     const { xOf } = this.#scale;
     const top = Math.round((height - THICKNESS) / 2);
-    const fill = (colour: string, from: number, to: number, thickness = THICKNESS): void => {
+    const fill = (colour: string, from: number, to: number): void => {
       context.fillStyle = colour;
-      context.fillRect(from, top, Math.max(2, to - from), thickness);
+      context.fillRect(from, top, Math.max(2, to - from), THICKNESS);
     };
+    const dot = (colour: string, at: number, radius: number): void => {
+      context.fillStyle = colour;
+      context.beginPath();
+      context.arc(clamp(xOf(at), radius, this.width - radius), height / 2, radius, 0, 2 * Math.PI);
+      context.fill();
+    };
+    const { requests = [], marks } = mirror.record;
     context.clearRect(0, 0, this.width, height);
-    fill(line, 0, this.width);
-    for (const { from, to, isBad } of mirror.record.requests ?? []) fill(isBad ? bad : served, xOf(from), xOf(to));
-    for (const { at, kind } of mirror.record.marks)
-      fill(kind === 'fault' ? bad : ink, xOf(at) - 1, xOf(at) + 1, THICKNESS + TICK);
-    if (mirror.now >= newest && !this.#held) return;
-    context.fillStyle = brand;
-    context.beginPath();
-    context.arc(Math.min(Math.max(xOf(mirror.now), KNOB), this.width - KNOB), height / 2, KNOB, 0, 2 * Math.PI);
-    context.fill();
+    fill(requests.length > 0 ? served : line, 0, this.width);
+    for (const { from, to, isBad } of requests) if (isBad) fill(bad, xOf(from), xOf(to));
+    const isInUse = this.#held || this.#isPointedAt;
+    if (isInUse) for (const { at } of marks) dot(ink, at, DOT);
+    dot(brand, mirror.now, isInUse || mirror.now < newest ? KNOB.inUse : KNOB.atRest);
   }
 
   /** The line is wide where these are dense. A fleet's frames carry only some of its messages, so its time is even. */

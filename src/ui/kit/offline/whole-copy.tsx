@@ -21,11 +21,16 @@ let underWay: Promise<Outcome> | undefined;
 let notice: Root | undefined;
 let hiding: ReturnType<typeof setTimeout> | undefined;
 
-/** For a reader who presents or has installed the page. It speaks only of news, and never stays on the wall. */
+/** For a reader who has installed the page. It speaks only of news. */
 export async function keepWholeCopy(): Promise<void> {
   if (SINGLE_FILE_SITE) return;
   const outcome = await fetchWhole();
   if (outcome === 'ready' || outcome === 'failed') show(outcome, SHOWN_MS);
+}
+
+/** For a reader who presents, and must not be interrupted. */
+export async function keepWholeCopyQuietly(): Promise<void> {
+  if (!SINGLE_FILE_SITE) await fetchWhole();
 }
 
 export async function askForWholeCopy(): Promise<void> {

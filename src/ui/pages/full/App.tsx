@@ -55,9 +55,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const isPresenting = useView((state) => state.presenting);
   const theme = usePreferences((state) => state.theme);
   const isPhone = useMedia(PHONE);
-  const isBarWide = useMedia(WIDE_BAR);
   const showsGuide = useShowsGuide();
-  const showsDock = useView(({ sheet }) => sheet === 'dock');
   const hasLesson = useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson);
   const hasTasks = useLesson(({ lesson, index }) => lesson?.stops[index]?.tasks !== undefined);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
@@ -85,11 +83,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   }
   const notices = (
     <Boundary isFloating>
-      <Notices
-        addressProblems={addressProblems}
-        place={isBarWide ? 'inBar' : 'belowBar'}
-        hangs={isFreePlay && !(isPhone && showsDock)}
-      >
+      <Notices addressProblems={addressProblems}>
         <TimelineNotice />
         <CommandNote />
       </Notices>
@@ -98,9 +92,8 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   return (
     <div className={styles.page}>
       <Boundary>
-        <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={isBarWide && notices} />
+        <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={notices} />
       </Boundary>
-      {!isBarWide && notices}
       <Boundary isFloating>{isPhone && hasTasks && <TaskOnPhone />}</Boundary>
       {isPhone ? <OnPhone hasTasks={hasTasks} /> : <OnDesk showsGuide={showsGuide} />}
       <Boundary>

@@ -151,26 +151,33 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
   </p>
 );
 
+/** So many words fit into the headline's one line. */
+const MOST_HEADLINE_WORDS = 15;
+
 /** A phone has room for the answer's headline, and shows the rest when it is asked for. */
 function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): ReactNode {
   const [isOpened, setOpened] = useState(false);
-  const shown = useMedia('(max-width: 519px)') && !isOpened ? divided(lines).lead : lines;
+  const isFolded = useMedia('(max-width: 519px)') && !isOpened;
+  const { lead, rest } = divided(lines, MOST_HEADLINE_WORDS);
+  const more = (
+    <button type="button" className={styles.more} onClick={() => setOpened(true)}>
+      {STORY_TEXT.wholeAnswer}
+    </button>
+  );
   return (
     <p className={styles.answer} data-answer="">
-      {shown.map(({ text, objects, isDecisive }) => (
-        <span key={text} data-decisive={isDecisive}>
-          <Named text={text} objects={objects} />
-          {spaceAfter(text)}
-        </span>
-      ))}
-      {shown.length < lines.length && (
-        <button type="button" className={styles.more} onClick={() => setOpened(true)}>
-          {STORY_TEXT.wholeAnswer}
-        </button>
-      )}
+      <span>{lead.map(clause)}</span>
+      {rest.length > 0 && <span>{isFolded ? more : rest.map(clause)}</span>}
     </p>
   );
 }
+
+const clause = ({ text, objects }: AnswerLine): ReactNode => (
+  <span key={text}>
+    <Named text={text} objects={objects} />
+    {spaceAfter(text)}
+  </span>
+);
 
 /** A screen reader hears the steps and the answer, but neither a burst nor a sentence whose numbers keep changing. */
 function Announced({ said }: { readonly said: Said }): ReactNode {
@@ -219,7 +226,7 @@ function Lines({ sentence: { beat, lines: short, numbered }, isComing, isUnderWa
 function Later({ beat: { laterMs, meanwhile } }: { readonly beat: Beat }): ReactNode {
   if (laterMs === undefined) return null;
   return (
-    <p className={styles.later}>
+    <p className={styles.later} data-later="">
       <b>{TEXT.later(durationText(laterMs))}</b>{' '}
       {meanwhile && (meanwhile.unanswered > 0 ? <Failed /> : <span>{TEXT.meanwhile(0, meanwhile.requests)}</span>)}
     </p>

@@ -1,9 +1,11 @@
 import { type RefObject, useLayoutEffect } from 'react';
+import { TYPE } from '../../../scene/kit/scales.ts';
 
-const SHRINKS = [1, 0.88, 0.78, 0.68];
+/** The steps of the type scale, from a headline down to ordinary text. */
+const SHRINKS = [TYPE.xl, TYPE.l, TYPE.m].map((size) => size / TYPE.xl);
 /** The text gets a little smaller rather than touch the edges. */
 const SLIGHT_SHRINKS = SHRINKS.slice(0, 2);
-const MARGINS_PX = 10;
+const MARGINS_PX = 8;
 
 /** Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it. */
 export function useFit(element: RefObject<HTMLElement | null>): void {
@@ -36,4 +38,11 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
 }
 
 const heightIn = (box: HTMLElement): number =>
-  [...box.children].reduce((sum, child) => sum + child.getBoundingClientRect().height, 0);
+  extentOf(
+    [...box.children]
+      .filter((child) => !child.matches('.visually-hidden'))
+      .map((child) => child.getBoundingClientRect()),
+  );
+
+const extentOf = (boxes: readonly DOMRect[]): number =>
+  Math.max(...boxes.map(({ bottom }) => bottom)) - Math.min(...boxes.map(({ top }) => top));

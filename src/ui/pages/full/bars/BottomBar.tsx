@@ -37,10 +37,7 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
       <TimelineLanes />
       <div className={styles.bar} data-has-panel={hasPanel} data-following={isFollowing}>
         <Timeline />
-        <div className={styles.past}>
-          <TimeControls hasLesson={hasLesson} />
-          <HowItHappened />
-        </div>
+        <TimeControls hasLesson={hasLesson} />
         <div className={styles.words}>
           <Words
             invitation={INVITATION}
@@ -49,9 +46,12 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
             isScripted={hasLesson}
           />
         </div>
-        <Boundary isFloating>
-          <NextThing hasLesson={hasLesson} />
-        </Boundary>
+        <div className={styles.onwards}>
+          <HowItHappened />
+          <Boundary isFloating>
+            <NextThing hasLesson={hasLesson} />
+          </Boundary>
+        </div>
       </div>
     </section>
   );

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { Icon } from '../../../kit/icons.tsx';
 import { MenuButton } from '../../../kit/Menu.tsx';
 import { minuteText, rateText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
@@ -49,7 +48,6 @@ function Clock(): ReactNode {
       items={() => timeItems(session)}
     >
       <time>{time}</time> {rate && <span>{rate}</span>}
-      <Icon name="chevronUp" size={12} />
     </MenuButton>
   );
 }

@@ -22,7 +22,7 @@ import { TEXT } from '../parts/text.ts';
 import { compactItems, orreryItems, shareItems, showItems, togglePanel } from './menus.ts';
 import styles from './TopBar.module.css';
 
-/** In a narrower window the breadcrumb stands on the stage, and notices below the bar. */
+/** In a narrower window the breadcrumb stands on the stage, and notices have a row of their own. */
 export const WIDE_BAR = '(min-width: 1200px)';
 
 const Connected = lazy(() => import('../../../features/bridge/Connected.tsx'));
@@ -42,44 +42,63 @@ export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
   const isOpening = useIsOpening();
   return (
     <header className={styles.bar}>
-      <h1 className={styles.name}>
-        <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session, isCompact)}>
-          <Logo />
-          {TEXT.product}
-          <Icon name="chevronDown" size={12} />
-        </MenuButton>
-      </h1>
-      <div className={styles.main}>
-        <MenuButton label={FREE_PLAY.add.title} className={styles.add} items={() => addItems(session)}>
-          <Icon name="plus" size={14} />
-          <span className={styles.addWord}>{FREE_PLAY.add.title}</span>
-        </MenuButton>
-        <Break />
-        {!isCompact && (
-          <MenuButton label={DIAGRAM.showLayers} className={styles.outlined} items={() => showItems(session)}>
-            {DIAGRAM.showLayers}
+      <div className={styles.start}>
+        <h1 className={styles.name}>
+          <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session, isCompact)}>
+            <Logo />
+            {TEXT.product}
             <Icon name="chevronDown" size={12} />
           </MenuButton>
-        )}
+        </h1>
+        {!isCompact && <Main hasShow />}
+        {!isPhone && <WayOut />}
       </div>
-      {!isPhone && <WayOut />}
       <div className={styles.middle}>{notices}</div>
-      {!isPhone && (
-        <>
-          <Boundary isFloating>{offerOf('bridge') && <Connected />}</Boundary>
-          <ClassButton />
-        </>
-      )}
-      <div className={styles.health}>{!isOpening && <Health />}</div>
-      {isCompact ? (
-        <MenuButton label={DIAGRAM.showLayers} className={styles.more} align="end" items={() => compactItems(session)}>
-          <Icon name="menu" size={20} />
-        </MenuButton>
-      ) : (
-        <Tools showsGuide={showsGuide} />
-      )}
-      <LanguageSwitch />
+      <div className={styles.end}>
+        {!isPhone && (
+          <>
+            <Boundary isFloating>{offerOf('bridge') && <Connected />}</Boundary>
+            <ClassButton />
+          </>
+        )}
+        <div className={styles.health}>{!isOpening && <Health />}</div>
+        {isCompact ? (
+          <>
+            <Main />
+            <MenuButton
+              label={DIAGRAM.showLayers}
+              className={styles.more}
+              align="end"
+              items={() => compactItems(session)}
+            >
+              <Icon name="menu" size={20} />
+            </MenuButton>
+          </>
+        ) : (
+          <Tools showsGuide={showsGuide} />
+        )}
+        <LanguageSwitch />
+      </div>
     </header>
+  );
+}
+
+function Main({ hasShow = false }: { readonly hasShow?: boolean }): ReactNode {
+  const session = useSession();
+  return (
+    <div className={styles.main}>
+      <MenuButton label={FREE_PLAY.add.title} className={styles.add} items={() => addItems(session)}>
+        <Icon name="plus" />
+        <span className={styles.addWord}>{FREE_PLAY.add.title}</span>
+      </MenuButton>
+      <Break />
+      {hasShow && (
+        <MenuButton label={DIAGRAM.showLayers} className={styles.outlined} items={() => showItems(session)}>
+          <Icon name="layers" />
+          {DIAGRAM.showLayers}
+        </MenuButton>
+      )}
+    </div>
   );
 }
 
@@ -89,7 +108,12 @@ function Break(): ReactNode {
   const planned = usePlannedFaults().length;
   const hasFaults = count + planned > 0;
   return (
-    <ActionButton id="break" className={styles.outlined} data-count={hasFaults ? count + planned : undefined}>
+    <ActionButton
+      id="break"
+      icon="bolt"
+      className={styles.outlined}
+      data-count={hasFaults ? count + planned : undefined}
+    >
       {LABELS.break}
       {hasFaults && <span className="visually-hidden">{TEXT.activeFaults(count, planned)}</span>}
     </ActionButton>

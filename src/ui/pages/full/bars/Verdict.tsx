@@ -16,36 +16,42 @@ export default function Verdict(props: AtRestProps): ReactNode {
 }
 
 function ShortFinding({ finding }: { readonly finding: Finding }): ReactNode {
-  const element = useRef<HTMLParagraphElement>(null);
+  const element = useRef<HTMLSpanElement>(null);
   const sentences = sentencesOf(finding, useProspect(finding).outlook);
+  const [headline = '', ...others] = sentences;
   const whole = paragraphOf(sentences);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other words have to be fitted again.
   useLayoutEffect(() => {
-    const paragraph = element.current;
-    if (!paragraph?.parentElement) return;
-    const sizes = new ResizeObserver(() => hideWhatOverflows(paragraph));
-    sizes.observe(paragraph.parentElement);
+    const line = element.current;
+    const room = line?.closest('[data-sentence]');
+    if (!line || !room) return;
+    const sizes = new ResizeObserver(() => hideWhatOverflows(line));
+    sizes.observe(room);
     return () => sizes.disconnect();
   }, [whole]);
   return (
-    <p ref={element} className={styles.finding} title={whole}>
-      {sentences.map((text) => (
-        <span key={text}>
-          <Named text={text} />{' '}
-        </span>
-      ))}
+    <p className={styles.finding} title={whole}>
+      <span className={styles.headline}>
+        <Named text={headline} />{' '}
+      </span>
+      <span ref={element} className={styles.rest}>
+        {others.map((text) => (
+          <span key={text}>
+            <Named text={text} />{' '}
+          </span>
+        ))}
+      </span>
     </p>
   );
 }
 
-/** The first sentence stays, and each of the others only if it fits whole. */
-function hideWhatOverflows(paragraph: HTMLElement): void {
-  const [first, ...others] = paragraph.querySelectorAll<HTMLElement>(':scope > span');
-  if (first) first.hidden = false;
-  for (const sentence of others) sentence.hidden = true;
-  for (const sentence of others) {
+/** Each sentence stays only if it fits whole. */
+function hideWhatOverflows(line: HTMLElement): void {
+  const sentences = line.querySelectorAll<HTMLElement>(':scope > span');
+  for (const sentence of sentences) sentence.hidden = true;
+  for (const sentence of sentences) {
     sentence.hidden = false;
-    sentence.hidden = paragraph.scrollHeight > paragraph.clientHeight + ROUNDING_PX;
+    sentence.hidden = line.scrollHeight > line.clientHeight + ROUNDING_PX;
   }
 }
 

@@ -5,7 +5,8 @@ import { saveRun } from '../../../features/runs/runs.ts';
 import { copyRun } from '../../../features/share/link.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
-import { Icon, type IconName } from '../../../kit/icons.tsx';
+import { Notice } from '../../../kit/Notice.tsx';
+import { NoticeArea } from '../../../kit/NoticeArea.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
@@ -14,18 +15,16 @@ import { TEXT } from './text.ts';
 
 interface NoticesProps {
   readonly addressProblems: readonly string[];
-  /** Without a place of their own, they lie over the diagram. */
-  readonly place?: 'inBar' | 'belowBar';
-  /** Below the bar, what needs more than its one line hangs over the diagram, and does not push it down. */
-  readonly hangs?: boolean;
+  /** A slide has no bar for them, so they lie over its picture. */
+  readonly isFloating?: boolean;
   /** Further notices. */
   readonly children?: ReactNode;
 }
 
 /** What the page has to say about itself. */
-export function Notices({ addressProblems, place, hangs, children }: NoticesProps) {
-  return (
-    <div className={place ? `${styles.notices} ${styles[place]}` : styles.notices} data-hangs={hangs || undefined}>
+export function Notices({ addressProblems, isFloating, children }: NoticesProps) {
+  const notices = (
+    <>
       <Stopped />
       <Crashed />
       <Address problems={addressProblems} />
@@ -36,29 +35,9 @@ export function Notices({ addressProblems, place, hangs, children }: NoticesProp
       <Refused />
       <Said />
       {children}
-    </div>
+    </>
   );
-}
-
-interface NoticeProps {
-  readonly icon: IconName;
-  /** It interrupts. */
-  readonly isBad?: boolean;
-  readonly children: ReactNode;
-  /** Buttons beside it. */
-  readonly acts?: ReactNode;
-  onClose?(): void;
-}
-
-function Notice({ icon, isBad = false, children, acts, onClose }: NoticeProps) {
-  return (
-    <div role={isBad ? 'alert' : 'status'} className={isBad ? `${styles.notice} ${styles.bad}` : styles.notice}>
-      <Icon name={icon} />
-      <div className={styles.text}>{children}</div>
-      {acts}
-      {onClose !== undefined && <Button small look="plain" icon="close" label={TEXT.close} onClick={onClose} />}
-    </div>
-  );
+  return isFloating ? <div className={styles.floating}>{notices}</div> : <NoticeArea>{notices}</NoticeArea>;
 }
 
 /** The engine failed an assertion; the run that reproduces it can be taken along. */
@@ -75,7 +54,7 @@ function Stopped() {
     </>
   );
   return (
-    <Notice icon="warning" isBad acts={acts}>
+    <Notice icon="warning" kind="problem" acts={acts}>
       <b>{TEXT.stopped}</b> <code>{message}</code>
     </Notice>
   );
@@ -125,7 +104,7 @@ function Full() {
   const isFull = usePlayback((state) => state.isFull);
   return (
     isFull === true && (
-      <Notice icon="warning" isBad>
+      <Notice icon="warning" kind="problem">
         {TEXT.clusterFull}
       </Notice>
     )
@@ -152,7 +131,7 @@ function Loading() {
       </p>
     );
   return (
-    <Notice icon="warning" isBad onClose={() => session.past.setState({ loaded: undefined })}>
+    <Notice icon="warning" kind="problem" onClose={() => session.past.setState({ loaded: undefined })}>
       {TEXT.notLoaded(name, error)}
     </Notice>
   );
@@ -165,7 +144,7 @@ export function EndsDifferently() {
   if ((differences ?? missed ?? failing) === undefined) return null;
   return (
     <div className={styles.above}>
-      <Notice icon="warning" isBad onClose={() => session.past.setState({ loaded: undefined })}>
+      <Notice icon="warning" kind="problem" onClose={() => session.past.setState({ loaded: undefined })}>
         {differences !== undefined && <p>{TEXT.loadedDiffers(name, differences)}</p>}
         {missed !== undefined && <p>{TEXT.loadedWithout(name, missed)}</p>}
         {failing !== undefined && <p>{TEXT.loadedFailing(name, failing)}</p>}
@@ -215,7 +194,7 @@ function Fallback() {
   const [isShown, setShown] = useState(true);
   if (missing !== undefined) {
     return (
-      <Notice icon="warning" isBad acts={<ReloadButton />}>
+      <Notice icon="warning" kind="problem" acts={<ReloadButton />}>
         {TEXT.missing} ({missing})
       </Notice>
     );
@@ -234,7 +213,7 @@ function Refused() {
   const refusal = useView((state) => state.refusal);
   if (refusal === null) return null;
   return (
-    <Notice icon="warning" isBad onClose={() => session.view.setState({ refusal: null })}>
+    <Notice icon="warning" kind="problem" onClose={() => session.view.setState({ refusal: null })}>
       {TEXT.refused(refusal.act, refusal.message)}
     </Notice>
   );
@@ -245,9 +224,8 @@ function Said() {
   const text = useStore(session.said, (state) => state.text);
   if (text === undefined) return null;
   return (
-    <div role="status" className={`${styles.notice} ${styles.remark}`}>
-      <Icon name="check" />
-      <div className={styles.text}>{text}</div>
-    </div>
+    <Notice icon="check" kind="remark">
+      {text}
+    </Notice>
   );
 }

@@ -2,7 +2,7 @@ import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } f
 import { useStore } from 'zustand';
 import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { followEngine, terminalsStore } from '../../../features/terminal/terminals.ts';
-import { keepWholeCopy } from '../../../kit/offline/whole-copy.tsx';
+import { keepWholeCopyQuietly } from '../../../kit/offline/whole-copy.tsx';
 import { Problems } from '../../../lessons/player/Problems.tsx';
 import { skip } from '../../../lessons/player/runner.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
@@ -50,7 +50,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const { isBlank, isSkipping = false, tool, spot } = useStore(wallStore(session));
   const lesson = useStore(lessonStore(session));
   // A room's network may fail in the middle of a lecture.
-  useEffect(() => void keepWholeCopy(), []);
+  useEffect(() => void keepWholeCopyQuietly(), []);
   const current = useShownStop();
   const { stop, hasNothingToTell } = current;
   // While a stop is being prepared, nothing of the one before stays on the wall.
@@ -110,7 +110,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
               {(page === 'output' || page === 'example') && <Listing current={current} />}
               {stop && page === 'bullets' && <Bullets stop={stop} />}
               {isAsked && <ShowOfHands />}
-              <Notices addressProblems={[]} />
+              <Notices addressProblems={[]} isFloating />
             </>
           )}
           {spot !== undefined && <Spotlight part={spot} />}
