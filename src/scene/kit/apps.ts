@@ -315,11 +315,17 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
     })
     .filter((one) => !one.isOld || one.pods.length > 0);
   if (groups.length < 2) return [];
-  const images = groups.map((one) => (one.pods[0] ?? templateOf(workload))?.spec.containers.map(({ image }) => image));
+  const tags = tagsOf(groups.map(({ number, pods }) => ({ number, template: pods[0] ?? templateOf(workload) })));
+  return groups.map(({ number: _, ...rest }, i) => ({ ...rest, tag: tags[i] as string }));
+}
+
+/** What tells some revisions apart: the tag of the first image that differs, or else their numbers. */
+export function tagsOf(revisions: readonly { readonly number: number; readonly template?: Template }[]): string[] {
+  const images = revisions.map(({ template }) => template?.spec.containers.map(({ image }) => image));
   const changed = images[0]?.findIndex((image, i) => images.some((other) => other?.[i] !== image)) ?? -1;
   const tags = images.map((own) => /:([\w.-]{1,12})$/.exec(own?.[changed] ?? '')?.[1]);
   const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
-  return groups.map(({ number, ...rest }, i) => ({ ...rest, tag: areDistinct ? `${tags[i]}` : `rev ${number}` }));
+  return revisions.map(({ number }, i) => (areDistinct ? `${tags[i]}` : `rev ${number}`));
 }
 
 const podSpecOf = (owner: KubernetesObject): string => JSON.stringify(templateOf(owner)?.spec);

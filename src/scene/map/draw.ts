@@ -4,7 +4,7 @@ import { withApps } from '../kit/sheet/shared-prefix.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../kit/sheet/type.ts';
 import { FINE } from '../kit/sheet/units.ts';
-import { isFar } from '../kit/staging.ts';
+import { includes, isFar } from '../kit/staging.ts';
 import type { Contents } from './contents/index.ts';
 import { addAgents } from './drawing/agents.ts';
 import { addAlerts } from './drawing/alerts.ts';
@@ -37,7 +37,7 @@ const BELOW_STRIP = 14;
 
 /** The sheet gets higher if the contents need that. */
 export function drawMap(sheet: Sheet, contents: Contents, fit: Fit = FILLING): MapDrawing {
-  const hasSmallPrint = !(sheet.isNarrow || isFar(sheet.focus) || fit.isSnug);
+  const hasSmallPrint = includes(sheet.focus, 'smallPrint') && !sheet.isNarrow && !isFar(sheet.focus);
   return withType(hasSmallPrint ? FINE : SMALL, () => {
     const { layout, strip } = layoutWithStrip(sheet, contents, fit);
     sheet.height = layout.height + roomFor(strip);

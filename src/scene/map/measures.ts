@@ -15,6 +15,8 @@ export const PART = 42;
 /** An object as the API server has it, and the line in which it stands. */
 export const RECORD = 34;
 export const RECORD_PITCH = 40;
+/** A line of the API server's table. */
+export const TABLE_LINE = 33;
 /** The line of a Service, and its pipe. */
 export const BAR_PITCH = 36;
 export const PIPE = 16;

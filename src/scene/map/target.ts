@@ -27,8 +27,22 @@ export const withTarget =
     const missing = missingIn(state, target);
     if (missing.length === 0) return real;
     const scene = map(withPreview(state, missing), focus, size);
-    return { ...scene, boxes: outlined(scene, missing), situation: real.situation, table: real.table };
+    return {
+      ...scene,
+      boxes: outlined(scene, missing).map(spokenAs(real)),
+      situation: real.situation,
+      table: real.table,
+    };
   };
+
+/** What is really there counts no outlines among its pods when it is read aloud. */
+function spokenAs({ boxes }: Scene): (box: Box) => Box {
+  const real = new Map(boxes.map((one) => [one.id, one]));
+  return (one) => {
+    const { label, tooltip } = real.get(one.id) ?? one;
+    return { ...one, label: label ?? one.label, tooltip };
+  };
+}
 
 function missingIn(state: ClusterState, { objects, workloads }: Target): KubernetesObject[] {
   const absent = objects.filter((one) => state.object(keyIn(one)) === undefined);

@@ -43,7 +43,7 @@ export function addApiRecords(
     const note = { words: TEXT.rules.more(rows.length - listed.length), colour: SOFT };
     map.sheet.add('more-workloads', noteText(leftOf(lineAt(listed.length)), note, workloads.width));
   }
-  if (served) addServiceRecord(map, served.row, { ...served.bar, y: leftOf(service).y }, service);
+  if (served) addServiceRecord(map, served.row, served.bar, { ...service, y: leftOf(service).y - 16, height: 32 });
   if (rows.length === 0) {
     const style = { width: workloads.width, lines: 2, align: 'start', colour: SOFT } as const;
     map.sheet.add('no-rows', text(leftOf(workloads), TEXT.row.none, style));

@@ -6,7 +6,7 @@ import { endOf } from '../../../model/api/workload-status.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { objectsOf } from '../../../model/state/cluster-state.ts';
-import { byAge, revisionNumberOf } from '../../kit/apps.ts';
+import { byAge, revisionNumberOf, tagsOf, templateOf } from '../../kit/apps.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { TEXT } from '../text.ts';
@@ -19,6 +19,10 @@ export interface Owner {
   readonly keys: readonly string[];
   /** Whole, short, and as short as it can be. */
   readonly names: readonly [string, string, string];
+  /** Its version, where there are several. */
+  readonly tag?: string;
+  /** The ReplicaSet that the last rollout has left without pods. */
+  readonly isPrevious?: boolean;
   readonly colour: Colour;
   readonly pods: readonly ShownPod[];
 }
@@ -27,10 +31,10 @@ const OWNED_KINDS: Readonly<Partial<Record<string, string>>> = { Deployment: 'Re
 /** More than this are left to the row's close-up. */
 const MOST_OWNERS = 4;
 
-export const ownedKindOf = ({ type, object }: ShownRow): string | undefined =>
+const ownedKindOf = ({ type, object }: ShownRow): string | undefined =>
   type === 'owner' ? OWNED_KINDS[object.kind] : undefined;
 
-/** Those that have pods or want some, the oldest first. A figure that names them has chips for them instead. */
+/** Those that have pods or want some, and the previous ReplicaSet, the oldest first. A figure that names them has chips for them instead. */
 export function ownersOf({ state }: Sheet, row: ShownRow): Owner[] {
   const kind = ownedKindOf(row);
   if (kind === undefined || row.chips.some(({ isOwned }) => isOwned)) return [];
@@ -41,15 +45,20 @@ export function ownersOf({ state }: Sheet, row: ShownRow): Owner[] {
   const podsOf = ({ metadata }: KubernetesObject): readonly ShownPod[] => byUid.get(metadata.uid) ?? [];
   const inUse = all.filter((one) => podsOf(one).length > 0 || wantsPods(one));
   // A Deployment that is scaled to zero still has its current ReplicaSet.
-  const current = all.toSorted((one, other) => revisionNumberOf(one) - revisionNumberOf(other)).slice(-1);
-  const shown = inUse.length === 0 && kind === 'ReplicaSet' ? current : inUse;
-  const unstarted = row.apps[0]?.revisions.find((one) => one.pods.length === 0)?.tag;
+  const newest =
+    kind === 'ReplicaSet' ? all.toSorted((one, other) => revisionNumberOf(other) - revisionNumberOf(one)) : [];
+  const active = inUse.length === 0 ? newest.slice(0, 1) : inUse;
+  const previous = active.length === 1 && active[0] === newest[0] ? newest[1] : undefined;
+  const shown = all.filter((one) => one === previous || active.includes(one));
+  const versions = shown.map((one) => ({ number: revisionNumberOf(one), template: templateOf(one) }));
+  const tags = kind === 'ReplicaSet' && shown.length > 1 ? tagsOf(versions) : [];
   const existing = [...groupBy(shown, (one) => isComplete(one) || one).values()].map((group): Owner => {
     const own = group.flatMap(podsOf);
     const keys = group.map(keyIn).reverse();
-    const tag = own.length > 0 ? own[0]?.tag : unstarted;
+    const tag = group.length > 1 ? undefined : (tags[shown.indexOf(group[0])] ?? own[0]?.tag);
     const names = group.length > 1 ? sameName(TEXT.owner.jobs(group.length)) : namesOf(kind, tag);
-    return { id: keys[0] as string, keys, names, colour: own[0]?.tile.colour ?? row.colour, pods: own };
+    const colour = own[0]?.tile.colour ?? row.colour;
+    return { id: keys[0] as string, keys, names, tag, isPrevious: group[0] === previous, colour, pods: own };
   });
   const left = [...byUid].filter(([uid]) => !all.some(({ metadata }) => metadata.uid === uid));
   if (left.some(([, [{ pod }]]) => controllerOf(pod)?.kind !== kind)) return [];

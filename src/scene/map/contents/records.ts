@@ -21,16 +21,16 @@ export interface ApiRecord {
   readonly keys: readonly string[];
   /** During a rollout, each revision begins a line. */
   readonly tag?: string;
-  /** It stands for a ReplicaSet or a Job, and the records of its pods follow it. It has no sign. */
+  /** It stands for a ReplicaSet or a Job. It has no sign. */
   readonly isOwner?: boolean;
   readonly colour?: Colour;
 }
 
-interface Status extends Pick<ApiRecord, 'state' | 'share'> {
+export interface Status extends Pick<ApiRecord, 'state' | 'share'> {
   readonly word: string;
 }
 
-function statusOf({ pod, node, word, wait, eviction }: ShownPod): Status {
+export function podStatusOf({ pod, node, word, wait, eviction }: ShownPod): Status {
   const { look, text } = podState(pod);
   if (pod.metadata.deletionTimestamp) return { word: 'Terminating', state: 'leaving' };
   if (look === 'succeeded') return { word: text, state: 'good' };
@@ -44,6 +44,9 @@ function statusOf({ pod, node, word, wait, eviction }: ShownPod): Status {
 
 /** More pods than this are always counted. */
 const MOST_LISTED = 9;
+
+export const areFew = (pods: readonly ShownPod[]): boolean =>
+  pods.length <= MOST_LISTED && pods.every(({ count = 1 }) => count === 1);
 
 type Matters = (pod: ShownPod) => boolean;
 
@@ -59,34 +62,11 @@ export function* podRecords(row: string, pods: readonly ShownPod[], matters: Mat
   }
 }
 
-/** Each detail, with the form of the owners' names that goes with it. */
-const WITH_OWNERS = [
-  ['each', 0],
-  ['apart', 0],
-  ['words', 0],
-  ['trouble', 0],
-  ['words', 1],
-  ['trouble', 1],
-  ['trouble', 2],
-  ['counts', 1],
-  ['counts', 2],
-] as const;
-
-/** The same, with each owner before its pods. The owners give way before the words of a pod that is only a record. */
-export function* ownedRecords(row: string, owners: readonly Owner[], matters: Matters): Generator<ApiRecord[]> {
-  const pods = owners.flatMap((owner) => owner.pods);
-  const all = owners.map((owner) => {
-    const untagged = owner.pods.map((pod) => (pod.tag === undefined ? pod : { ...pod, tag: undefined }));
-    return { owner, listings: listingsOf(owners.length > 1 ? `${row}/${owner.id}` : row, untagged, matters) };
-  });
-  const needsWords = pods.some(({ node }) => node === undefined);
-  for (const [detail, form] of WITH_OWNERS) {
-    if (owners.length > 1 && (detail === 'each' || detail === 'apart')) continue;
-    if (needsWords && detail === 'counts' && form === 1) yield listingsOf(row, pods, matters).words() ?? [];
-    const parts = all.flatMap(({ owner, listings }) => [ownerRecord(owner, form), listings[detail]()].flat());
-    if (parts.every((part) => part !== undefined)) yield parts;
-  }
-  yield* podRecords(row, pods, matters);
+/** The ways to count the pods of one owner by their state. */
+export function* podCounts(id: string, pods: readonly ShownPod[]): Generator<ApiRecord[]> {
+  const untagged = pods.map((pod) => (pod.tag === undefined ? pod : { ...pod, tag: undefined }));
+  const listings = listingsOf(id, untagged, () => false);
+  for (const detail of ['words', 'trouble', 'counts'] as const) yield listings[detail]() ?? [];
 }
 
 export const ownerRecord = ({ id, keys, names, colour }: Owner, form: 0 | 1 | 2): ApiRecord => ({
@@ -106,7 +86,7 @@ function listingsOf(
   pods: readonly ShownPod[],
   matters: Matters,
 ): Record<Detail, () => ApiRecord[] | undefined> {
-  const all = pods.map((pod) => ({ pod, ...statusOf(pod) }));
+  const all = pods.map((pod) => ({ pod, ...podStatusOf(pod) }));
   type Listed = (typeof all)[number];
   // The first pod that waits for its eviction counts down for all of them.
   const next = pods.find(({ eviction }) => eviction);
@@ -135,11 +115,9 @@ function listingsOf(
     });
   const isRollout = pods.some(({ tag }) => tag !== undefined);
   const byWord = ({ pod, word }: Listed): string => `${pod.tag ?? ''}/${word}`;
-  const areFew = (some: readonly Listed[]): boolean =>
-    some.length <= MOST_LISTED && some.every(({ pod }) => (pod.count ?? 1) === 1);
   const isFinished = ({ pod }: Listed): boolean => pod.tile.state === 'done';
   const listing = (isSingle: (one: Listed) => boolean, isBrief: boolean): ApiRecord[] | undefined => {
-    if (isRollout || !areFew(all.filter(isSingle))) return undefined;
+    if (isRollout || !areFew(all.filter(isSingle).map(({ pod }) => pod))) return undefined;
     const others = all.filter((one) => !isSingle(one));
     return [...counted(others, byWord), ...all.filter(isSingle).map((one) => single(one, isBrief))];
   };
@@ -170,9 +148,9 @@ function nodeStatusOf(waits: Waits, { key, name, isReady, isCordoned }: Register
   return { key, name, word: 'Ready', state: 'good' };
 }
 
-/** Of those of the map's nodes that the API server knows. */
-export const nodeStatusesOf = ({ nodes, registered, waits, parts }: Contents): NodeStatus[] =>
-  nodes
+/** Of those of these machines that the API server knows. */
+export const nodeStatusesOf = ({ nodes, registered, waits, parts }: Contents, machines = nodes): NodeStatus[] =>
+  machines
     .map((name) => registered.get(name))
     .filter((node) => node !== undefined)
     .map((node) => nodeStatusOf(waits, node))
@@ -211,4 +189,27 @@ export function* nodeRecords(all: readonly NodeStatus[], saysWhy: boolean): Gene
   if (troubled.length <= MOST_LISTED) yield [...others, ...troubled.map(single)];
   yield counted(all, false);
   yield counted(all, true);
+}
+
+/** The line at the foot of the API server counts the nodes, and names those in trouble while there is room. */
+export function* nodeCounts(all: readonly NodeStatus[]): Generator<ApiRecord[]> {
+  const troubled = all.filter(({ state }) => state !== 'good');
+  const [counted = [], brief = []] = [...nodeRecords(all, false)].slice(-2);
+  // A node that is cordoned or silent is Ready too, so beside it a count of Ready nodes would be wrong.
+  const isCertain = troubled.every(({ state }) => state === 'bad');
+  const others = counted.filter(({ state }) => isCertain && state === 'good');
+  const unwell = counted.filter(({ state }) => state !== 'good');
+  const each = (wordsOf: (node: NodeStatus) => string): ApiRecord[] =>
+    troubled.map((node) => ({ ...node, id: `record/${node.key}`, words: wordsOf(node), keys: [node.key] }));
+  if (troubled.length <= MOST_LISTED) {
+    yield [...others, ...each(({ name, word, silence }) => `${name} ${silence?.words ?? word}`)];
+    yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.words ?? word}`)];
+    yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.short ?? word}`)];
+  }
+  const silences = troubled.flatMap(({ silence }) => silence ?? []);
+  const [longest] = silences.toSorted((one, other) => other.seconds - one.seconds);
+  if (longest && silences.length > 1 && silences.length === troubled.length)
+    yield unwell.map((one) => ({ ...one, words: TEXT.node.areSilent(silences.length, longest.seconds, longest.most) }));
+  yield [...others, ...unwell];
+  yield brief;
 }

@@ -5,35 +5,45 @@ import { countEndpoints, endpointsOf } from '../../../model/traffic/requests.ts'
 import {
   ACTING_SURFACE,
   BAD,
+  BAD_SURFACE,
   BRAND,
   FAINT,
   INK,
+  inkOf,
   mix,
   OUTLINE,
   LINE as RULE,
   SOFT,
+  SUNKEN,
   SURFACE,
   WARN,
 } from '../../kit/colours.ts';
-import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { boundsOf, box, type Drawing, icon, line } from '../../kit/sheet/marks.ts';
+import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { RADIUS, SPACE, TYPE } from '../../kit/scales.ts';
+import type { Colour } from '../../kit/scene.ts';
+import { boundsOf, box, type Drawing, disc, icon, line } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { FINE, px } from '../../kit/sheet/units.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { endpointsText } from '../contents/bars.ts';
+import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
-import { type NodeStatus, nodeRecords, nodeStatusesOf } from '../contents/records.ts';
+import { type NodeStatus, nodeCounts, nodeStatusesOf } from '../contents/records.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
-import { GAP, LINE, RECORD_PITCH, widthOf } from '../measures.ts';
+import { GAP, TABLE_LINE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addRecords } from './records.ts';
 import { addReplicas } from './replicas.ts';
-import { endpointDot, hueIn } from './shapes.ts';
+import { hueIn } from './shapes.ts';
 import { leftOf, type MapDrawing, type MapSheet, noteText, noteWidth, rightOf } from './shared.ts';
 import { addSwitch } from './switches.ts';
+import { highlight, sizeOfTitle } from './tree.ts';
 
 const MOST_DOTS = 6;
-const DOT_PITCH = 17;
+const DOT_PITCH = px(13);
+const CORNER = px(RADIUS.l);
+const AFTER_ICON = px(28);
 
 export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   const { sheet, contents, layout, drawn } = map;
@@ -56,9 +66,9 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
     process && replicas.length === 0
       ? addSwitch(sheet, { id, name, address: process.address }, header)
       : { ...header, width: header.width - strip.width };
-  const title = text(point(header.x + 32, centre(header).y), name, {
-    width: line.width - 32,
-    size: 21,
+  const title = text(point(header.x + AFTER_ICON, centre(header).y), name, {
+    width: line.width - AFTER_ICON,
+    size: px(plane.nodes ? TYPE.l : TYPE.m),
     align: 'start',
     isBold: true,
     colour,
@@ -67,18 +77,25 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   const own: Note = { words: says[0] ?? '', short: says[1], shortest: says[2], colour: mode === 'down' ? BAD : SOFT };
   const remark = mode === 'down' || layout.side === 'plane' ? own : (newsOfNodes(nodeStatusesOf(map.contents)) ?? own);
   if (mode === 'down') drawn.red.add(id);
+  const tint = mode === 'down' ? BAD_SURFACE : isAbsent ? SUNKEN : ACTING_SURFACE;
+  const isFine = remark.colour === SOFT && widthOf(remark.words, false, FINE) <= room;
   const ground = [
-    acts && box(inset(area, -5), { radius: 19, fill: mix(BRAND, 22, 'transparent') }),
+    acts && box(inset(area, -px(4)), { radius: CORNER + px(4), fill: mix(BRAND, 16, 'transparent') }),
+    box(area, { radius: CORNER, fill: SURFACE, isSmooth: true }),
+    box({ ...area, height: header.height }, { radius: CORNER, fill: tint }),
+    plane.nodes && box(rect(area.x, centre(header).y, area.width, header.height / 2), { radius: 0, fill: tint }),
     box(area, {
-      fill: SURFACE,
+      radius: CORNER,
       stroke: colour,
-      strokeWidth: acts ? 3.5 : 2.2,
+      strokeWidth: px(acts ? 2.5 : 1.5),
       isSmooth: true,
       ...(isAbsent && { isDashed: true }),
     }),
-    icon(point(header.x + 12, centre(header).y), 'apiserver', 24, colour),
+    icon(point(header.x + px(10), centre(header).y), 'apiserver', px(19), colour),
     title,
-    noteText(rightOf(line), remark, room, 'end'),
+    isFine
+      ? text(rightOf(line), remark.words, { width: room, size: FINE, align: 'end', colour: SOFT })
+      : noteText(rightOf(line), remark, room, 'end'),
   ];
   sheet.add(id, ground, {
     ...options,
@@ -89,18 +106,19 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   });
   addReplicas(map, name, replicas, strip);
   if (plane.nodes === undefined) return;
-  addNodeRecords(map, plane.nodes);
+  addNodeRecords(map, plane.nodes, area);
   for (const [i, row] of layout.rows.entries()) {
-    if (i > 0 && !row.isThin) sheet.lines(`rule/${row.id}`, divider(header, row.area.y - 1));
-    // A Service that leads to several rows has a pipe in each, and one record.
-    if (contents.parts.has('services'))
-      for (const bar of row.bars)
-        if (!bar.isThin && !drawn.records.has(bar.key)) addServiceRecord(map, row, bar, header);
+    if (i > 0 && (row.table || !row.isThin)) sheet.lines(`rule/${row.id}`, divider(header, row.area.y));
+    for (const bar of row.table?.services ?? []) addServiceRecord(map, row, bar, bar.area, row.table?.isListed);
+    if (row.table || !contents.parts.has('services')) continue;
+    for (const bar of row.bars)
+      if (!bar.isThin && !drawn.records.has(bar.key))
+        addServiceRecord(map, row, bar, { ...header, y: bar.y - TABLE_LINE / 2, height: TABLE_LINE });
   }
 }
 
 const divider = ({ x, width }: Rect, y: number): Drawing =>
-  line([point(x, y), point(x + width, y)], { stroke: RULE, strokeWidth: 1.2 });
+  line([point(x, y), point(x + width, y)], { stroke: RULE, strokeWidth: px(1) });
 
 /** What the API server knows of the nodes, if anything is wrong. */
 function newsOfNodes(nodes: readonly NodeStatus[]): Note | undefined {
@@ -120,21 +138,19 @@ function newsOfNodes(nodes: readonly NodeStatus[]): Note | undefined {
   return { words: TEXT.node.areUnready(unready.length, shortHost(unready[0].name)), short: 'NotReady', colour: BAD };
 }
 
-function addNodeRecords(map: MapDrawing, room: Rect): void {
-  const { sheet, contents } = map;
-  const records = rect(room.x, bottom(room) - RECORD_PITCH - 3, room.width, RECORD_PITCH);
-  const hasLine = room.height > RECORD_PITCH + LINE;
-  const nodes = nodeStatusesOf(contents);
-  const news = newsOfNodes(nodes);
-  const title: Note = news ? { ...news, share: undefined } : { words: TEXT.node.all, colour: SOFT };
-  sheet.add(
-    'nodes-title',
-    [divider(room, room.y + 1), hasLine && noteText(point(room.x, room.y + 20), title, room.width)],
-    {
-      label: news?.words,
-    },
-  );
-  addRecords(map, nodeRecords(nodes, !hasLine), records, {
+/** It counts the nodes as `kubectl get nodes` lists them, with those of the control plane. */
+function addNodeRecords(map: MapDrawing, foot: Rect, server: Rect): void {
+  const { sheet, contents, layout } = map;
+  const { shelf } = layout;
+  const nodes = nodeStatusesOf(contents, [...new Set([...(contents.plane?.machines ?? []), ...contents.nodes])]);
+  const title = text(leftOf(foot), TEXT.node.all, { width: foot.width / 3, align: 'start', colour: SOFT });
+  sheet.add('nodes-title', title, { label: newsOfNodes(nodes)?.words });
+  sheet.lines('rule/nodes', divider(inset(server, 1, 0), foot.y));
+  const start = right(boundsOf(title)) + GAP;
+  const end = shelf.isInFoot && shelf.system ? shelf.system.x : right(foot);
+  addRecords(map, nodeCounts(nodes), rect(start, foot.y, end - start, foot.height), {
+    align: shelf.isInFoot ? 'start' : 'end',
+    isPlain: true,
     optionsOf: ({ keys: [key = '', other] }) => ({
       aliases: ['records/nodes'],
       ...(other === undefined && { tooltip: key.replace('Node//', '') }),
@@ -142,46 +158,54 @@ function addNodeRecords(map: MapDrawing, room: Rect): void {
   });
 }
 
+/** In a list of many workloads it is quiet, and leaves the count to its dots unless something is amiss. */
 export function addServiceRecord(
   map: MapSheet,
   row: Pick<PlacedRow, 'colour' | 'stepsBack'>,
-  { id, key, service, y }: Omit<PlacedBar, 'isThin'>,
-  inner: Rect,
+  { id, key, service }: Pick<PlacedBar, 'id' | 'key' | 'service'>,
+  area: Rect,
+  isListed = false,
 ): void {
   const { sheet, contents, drawn } = map;
   const { state } = sheet;
-  const area = rect(inner.x, y - 16, inner.width, 32);
+  const { name } = service.metadata;
+  const { y } = centre(area);
   const { ready, all } = countEndpoints(state, key);
   const dots = all <= MOST_DOTS ? endpointsOf(state, key).toSorted((one, other) => (one.ip < other.ip ? -1 : 1)) : [];
-  const end = right(area) - dots.length * DOT_PITCH - (dots.length > 0 ? 4 : 0);
+  const end = right(area) - dots.length * DOT_PITCH - (dots.length > 0 ? px(SPACE[1]) : 0);
   const isWritten = contents.roles.concerns(key) && contents.roles.writesEndpoints;
-  const title = named(leftOf(area), 'Service', service.metadata.name, {
-    width: Math.max(0.5 * area.width, end - area.x - 70),
-    size: SMALL,
-    align: 'start',
-    colour: row.stepsBack ? SOFT : INK,
-    kindColour: row.stepsBack ? FAINT : SOFT,
-  });
-  const whole = ready === all && all > 0 ? TEXT.service.endpoints(all) : endpointsText(state, service);
-  const status: Note = { words: whole, short: SHARED.summary.of(ready, all), colour: isWritten ? BRAND : SOFT };
-  const room = end - right(boundsOf(title)) - 2 * GAP;
-  const start = end - noteWidth(status, room);
+  const isBad = ready === 0 && contents.parts.has('causes') && contents.failures.has(key);
+  const width = Math.max(0.5 * area.width, end - area.x - 70);
+  const [ink, soft] = row.stepsBack ? [SOFT, FAINT] : [INK, SOFT];
+  const title =
+    isListed && widthOf(`Service ${name}`, false, FINE) <= width
+      ? text(leftOf(area), `Service ${name}`, { width, size: FINE, align: 'start', colour: soft })
+      : named(leftOf(area), 'Service', name, {
+          width,
+          size: isListed ? SMALL : sizeOfTitle('Service', name, width),
+          align: 'start',
+          colour: isListed ? soft : ink,
+          kindColour: soft,
+        });
+  const isWhole = ready === all && all > 0;
+  const whole = isWhole ? TEXT.service.endpoints(all) : endpointsText(state, service);
+  const colour = isBad ? BAD : isWritten ? BRAND : SOFT;
+  const status: Note = { words: whole, short: SHARED.summary.of(ready, all), colour };
+  const room = end - right(boundsOf(title)) - GAP;
+  const hasWords = !(isListed && isWhole && dots.length > 0);
+  const start = end - (hasWords ? noteWidth(status, room) : 0);
   const drawing = [
-    isWritten &&
-      box(rect(start - GAP, area.y, right(area) - start + 2 * GAP, area.height), {
-        radius: 9,
-        fill: ACTING_SURFACE,
-        stroke: BRAND,
-        strokeWidth: 2,
-      }),
+    isWritten && highlight(area),
     title,
-    noteText(point(end, y), status, room, 'end'),
-    dots.map(({ isReady }, i) =>
-      endpointDot(
-        point(right(area) - (dots.length - i - 0.5) * DOT_PITCH, y),
-        isReady ? { fill: hueIn(row, row.colour) } : { fill: SURFACE, stroke: OUTLINE },
-      ),
-    ),
+    hasWords && noteText(point(end, y), status, room, 'end'),
+    dots.map(({ isReady, pod = '' }, i) => {
+      const fill = hueIn(row, colourOfPod(contents, pod) ?? row.colour);
+      const paint = isReady ? { fill, stroke: inkOf(fill) } : { fill: SURFACE, stroke: OUTLINE };
+      return disc(point(right(area) - px(5) - (dots.length - i - 1) * DOT_PITCH, y), px(4.5), {
+        ...paint,
+        strokeWidth: px(1.2),
+      });
+    }),
   ];
   const hasRoom = start - right(boundsOf(title)) > widthOf('00') + 20;
   drawn.spots.set(key, hasRoom ? point(start - 24, y) : point(right(area) + 14, y));
@@ -191,6 +215,10 @@ export function addServiceRecord(
     area: inset(area, -GAP, 0),
     glides: true,
     aliases: [`endpoints/${key}`],
-    tooltip: whole,
+    tooltip: `Service ${name}: ${whole}`,
   });
 }
+
+/** During a rollout, each version has its own. */
+const colourOfPod = ({ rows }: Contents, pod: string): Colour | undefined =>
+  rows.flatMap(({ shown }) => shown.find(({ key }) => key === pod) ?? [])[0]?.tile.colour;

@@ -3,18 +3,22 @@
 import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { shorten } from '../../kit/drawing/measure.ts';
-import { centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
+import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
+import { RADIUS } from '../../kit/scales.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 import type { Chip } from '../contents/chips.ts';
 import { type Entrance, entranceId } from '../contents/entrances.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
+import { MARGIN } from '../layout/members.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
 import { GAP, type Placed, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isSelected, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+import { highlight } from './tree.ts';
 import { wallOf } from './walls.ts';
 
 /** A chip in a narrow gutter shows about so many letters of a name. */
@@ -23,13 +27,13 @@ const ALIKE = 8;
 export function addChips(map: MapDrawing): void {
   const { layout } = map;
   const ids = new Set<string>();
-  const add = (chip: Placed<Chip>, place: string): void => {
+  const add = (chip: Placed<Chip>, place: string, isPlain = layout.side === 'plane'): void => {
     const id = chip.entrance ? entranceId(chip.entrance) : chip.key;
     // An object that affects several rows stands in each of them.
-    addChip(map, ids.has(id) ? `${id}#${place}` : id, chip);
+    addChip(map, ids.has(id) ? `${id}#${place}` : id, chip, isPlain);
     ids.add(id);
   };
-  for (const chip of layout.top.entrances) add(chip, 'way');
+  for (const chip of layout.top.entrances) add(chip, 'way', false);
   for (const row of layout.rows) for (const chip of row.chips) add(aboveWall(map, row, chip), row.id);
   for (const chip of addShelf(map)) add(chip, 'shelf');
 }
@@ -47,37 +51,42 @@ function aboveWall(map: MapDrawing, row: PlacedRow, chip: Placed<Chip>): Placed<
 
 const isPolicy = ({ key }: Chip): boolean => key.startsWith('NetworkPolicy/');
 
-function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Placed<Chip>): void {
+/** In the API server it is plain, as a line of the table. */
+function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Placed<Chip>, isPlain: boolean): void {
   const { key, kind, name, status = '', isBad, entrance, area } = chip;
+  const margin = isPlain ? 0 : MARGIN;
   const { y } = centre(area);
   const isNamed = entrance?.key !== entrance?.service || !entrance ? contents.roles.concerns(key) : false;
   const taken = status === '' ? 0 : Math.min(area.width * 0.6, widthOf(status, true) + GAP);
-  const width = area.width - taken - 18;
+  const width = area.width - taken - 2 * margin;
   const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2, hasTwin(contents, chip));
   // The kind says more than the end of the name does, except of an entrance or of what somebody has to repair.
   const dropsKind = short !== name && (entrance !== undefined || isBad);
   const ground = chip.colour ? mix(chip.colour, 20) : SURFACE;
   // Where walls are drawn, a policy has their edge.
   const edge =
-    isPolicy(chip) && contents.parts.has('status') ? { colour: INK, width: 4 } : { colour: OUTLINE, width: 1.4 };
+    isPolicy(chip) && contents.parts.has('status') ? { colour: INK, width: 4 } : { colour: OUTLINE, width: px(1) };
   const drawing = [
-    box(area, {
-      radius: 8,
-      fill: isBad ? BAD_SURFACE : ground,
-      stroke: isBad ? BAD : isNamed ? BRAND : edge.colour,
-      strokeWidth: isNamed || isBad ? 2.5 : edge.width,
-    }),
-    named(point(area.x + 10, y), dropsKind || !short ? '' : kind, dropsKind ? name : short || kind, {
+    isPlain
+      ? isNamed && highlight(area)
+      : box(area, {
+          radius: px(RADIUS.s),
+          fill: isBad ? BAD_SURFACE : ground,
+          stroke: isBad ? BAD : isNamed ? BRAND : edge.colour,
+          strokeWidth: isNamed || isBad ? px(1.5) : edge.width,
+        }),
+    named(point(area.x + margin, y), dropsKind || !short ? '' : kind, dropsKind ? name : short || kind, {
       width,
       size: SMALL,
       align: 'start',
+      colour: isPlain && isBad ? BAD : INK,
     }),
-    noteText(point(right(area) - GAP, y), { words: status, colour: isBad ? BAD : SOFT }, taken - GAP, 'end'),
+    noteText(point(right(area) - margin, y), { words: status, colour: isBad ? BAD : SOFT }, taken - GAP, 'end'),
   ];
   if (entrance === undefined) drawn.spots.set(key, point(right(area) + 2, area.y + 7));
   const label = [`${splitKey(key).kind} ${name}`, status].filter(Boolean).join(', ');
   sheet.add(id, drawing, {
-    area,
+    area: isPlain ? inset(area, -2, 0) : area,
     label,
     tooltip: label,
     glides: true,
@@ -109,8 +118,12 @@ function entranceOptions({ key, service, kind, words, problem, health }: Entranc
 function addShelf(map: MapDrawing): Placed<Chip>[] {
   const { sheet, contents, layout } = map;
   const { shelf } = layout;
-  if (shelf.height === 0) return [];
-  const lowered = (area: Rect): Rect => ({ ...area, y: area.y + shelf.y + 2 });
+  const foot = shelf.isInFoot ? layout.plane?.nodes : undefined;
+  if (shelf.height === 0 && foot === undefined) return [];
+  const lowered = (area: Rect): Rect => ({
+    ...area,
+    y: foot ? centre(foot).y - area.height / 2 : area.y + shelf.y + 2,
+  });
   if (contents.system && shelf.system) addSystem(map, contents.system, lowered(shelf.system));
   const hidden = layout.rows.flatMap((row) =>
     row.related.filter((chip) => !row.chips.some(({ key }) => key === chip.key)).map((chip) => ({ chip, row })),

@@ -2,23 +2,27 @@
 
 import { programAt } from '../../../model/machines/address.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
-import { BAD, BAD_SURFACE, FAINT, SOFT } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, SOFT } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { SPACE } from '../../kit/scales.ts';
 import { TRAY } from '../../kit/sheet/colours.ts';
-import { box, icon } from '../../kit/sheet/marks.ts';
+import { badge, type CardMode, card, inkOn } from '../../kit/sheet/component-card.ts';
+import { box, type Drawing, icon } from '../../kit/sheet/marks.ts';
 import { PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
-import { text } from '../../kit/sheet/type.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { FINE, px } from '../../kit/sheet/units.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
 import { spokenVersions, versionNotes } from '../contents/versions.ts';
-import type { PlacedMember, PlaneLayout } from '../layout/plane.ts';
+import { badgeIn, MARGIN, type PlacedMember, TALL_CARD } from '../layout/members.ts';
+import type { PlaneLayout } from '../layout/plane.ts';
 import { fitting, GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { addEtcdMembers } from './etcd-members.ts';
 import { addPlug, plateShape } from './nodes.ts';
 import { addReplicas } from './replicas.ts';
-import { partShape } from './shapes.ts';
-import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
+import { isSelected, type MapDrawing, selecting } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
 export function addControlPlane(map: MapDrawing, { grounds, plates, members }: PlaneLayout): void {
@@ -27,11 +31,7 @@ export function addControlPlane(map: MapDrawing, { grounds, plates, members }: P
   const trays = grounds.map((area) => box(area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY }));
   sheet.backdrop('control-plane', trays);
   for (const { name, area } of plates) addMachine(map, name, area, plates.length);
-  for (const member of members) {
-    const isClient = map.layout.side === 'plane' && (member.id === 'kubectl' || programAt(member.id));
-    if (isClient) addClient(map, member);
-    else addMember(map, member);
-  }
+  for (const member of members) addMember(map, member);
 }
 
 function addMachine(map: MapDrawing, name: string, area: Rect, among: number): void {
@@ -68,64 +68,65 @@ function addMachine(map: MapDrawing, name: string, area: Rect, among: number): v
   });
 }
 
-/** A person or a program outside the cluster is no component, and has no box. */
-function addClient(map: MapDrawing, member: PlacedMember): void {
-  const { sheet, contents, drawn } = map;
-  const { id, name, area, options } = member;
-  const { y } = centre(area);
-  const sign = point(right(area) - 15, y);
-  const acts = contents.roles.acts(id);
-  const { ground, ink } = partShape(rect(sign.x - 14, y - 14, 28, 28), acts ? 'acting' : 'idle');
-  const words = text(point(right(area) - 38, y), name, {
-    width: area.width - 38,
-    align: 'end',
-    isBold: true,
-    isName: true,
-  });
-  drawn.spots.set(id, point(area.x - 16, y));
-  sheet.add(id, [ground, icon(sign, member.icon, 20, ink), words], { ...options, area, isActive: acts });
-}
+const isClient = ({ id }: PlacedMember): boolean => id === 'kubectl' || programAt(id) !== undefined;
 
 function addMember(map: MapDrawing, member: PlacedMember): void {
   const { sheet, contents, drawn } = map;
-  const { id, name, says = [], area, strip, hasIcon, replicas, options } = member;
+  const { id, name, area, strip, seats, replicas, options } = member;
   const acts = member.mode === 'idle' && contents.roles.acts(id);
   const mode = acts ? 'acting' : member.mode;
-  const { ground, ink, accent } = partShape(area, mode);
+  if (mode === 'down') drawn.red.add(id);
+  drawn.spots.set(id, point(right(area) - 6, Math.min(area.y - 2, centre(area).y - 24)));
+  if (seats) {
+    addEtcdMembers(map, member, seats, mode);
+    return;
+  }
   const isStripBelow = strip !== undefined && strip.y > area.y + GAP;
-  const line = rect(
-    area.x,
-    area.y,
-    strip && !isStripBelow ? strip.x - area.x : area.width,
-    isStripBelow ? strip.y - area.y + 4 : area.height,
-  );
+  const line = isStripBelow
+    ? rect(area.x, area.y + px(2), area.width, strip.y - area.y + px(2))
+    : { ...area, width: (strip?.x ?? right(area)) - area.x };
   const [process] = COMPONENTS.some((one) => one === id) ? replicasOf(sheet.state, id) : [];
   const plate =
     process && replicas.length === 0 ? addSwitch(sheet, { id, name, address: process.address }, line) : line;
-  const { y } = centre(plate);
-  const start = plate.x + (hasIcon ? 41 : 11);
-  const room = right(plate) - start - (hasIcon ? 6 : 11);
-  const left = room - widthOf(name, true) - GAP;
-  const remark = says.find((words) => widthOf(words, mode === 'down') <= left);
-  const title = { width: room + 8, isBold: true, colour: ink, isName: true };
-  const drawing = [
-    ground,
-    hasIcon && icon(name === '' ? centre(area) : point(plate.x + 23, y), member.icon, 24, accent),
-    hasIcon || remark
-      ? text(point(start, y), name, { ...title, align: 'start' })
-      : text(point(centre(plate).x, y), name, title),
-    remark !== undefined &&
-      (acts
-        ? text(point(start + room - left, y), remark, { width: left, align: 'start', colour: ink })
-        : noteText(point(start + room - left, y), { words: remark, colour: mode === 'down' ? BAD : SOFT }, left)),
-  ];
-  if (mode === 'down') drawn.red.add(id);
-  drawn.spots.set(id, point(right(area) - 6, Math.min(area.y - 2, y - 24)));
-  sheet.add(id, drawing, {
+  sheet.add(id, [card(area, mode), faceOf(member, plate, mode)], {
     ...options,
     area,
-    handle: rect(0, 0, line.width, line.height - (strip ? 4 : 0)),
+    handle: rect(0, 0, line.width, isStripBelow ? strip.y - area.y : area.height),
     isActive: acts,
   });
   if (strip) addReplicas(map, id === 'etcd' ? SHARED.etcd.member : (member.names[0] ?? ''), replicas, strip);
+}
+
+/** Its badge, its name, and at the right what it says. A client is no component, so its icon has no badge. */
+function faceOf(member: PlacedMember, line: Rect, mode: CardMode): Drawing {
+  const { name, says = [], hasIcon } = member;
+  const { size, before, indent } = badgeIn(line.height);
+  const { y } = centre(line);
+  const at = name === '' ? centre(line) : point(line.x + before + size / 2, y);
+  const ink = inkOn(mode);
+  const isBare = isClient(member) || member.icon === 'plus';
+  const sign = isBare
+    ? icon(at, member.icon, px(17), mode === 'acting' ? BRAND : ink)
+    : badge(at, member.icon, size, mode);
+  const start = line.x + (hasIcon ? indent : MARGIN);
+  const room = right(line) - start - MARGIN;
+  const left = room - widthOf(name, true) - 2 * GAP;
+  const isDown = mode === 'down';
+  const remark = says.find((words) => widthOf(words, isDown, isDown ? SMALL : FINE) <= left);
+  const style = { width: room, size: SMALL, isBold: true, colour: ink, isName: true };
+  const lines = line.height >= TALL_CARD && name.includes(' ') ? 2 : 1;
+  const [, speaker = '', own = name] = (isClient(member) && /^(.+?[:：])\s*(.+)$/.exec(name)) || [];
+  const title = speaker
+    ? named(point(start, y), speaker, own, { ...style, width: room + 4, align: 'start' })
+    : text(hasIcon || remark ? point(start, y) : centre(line), name, {
+        ...style,
+        lines,
+        align: hasIcon || remark ? 'start' : 'middle',
+      });
+  const note = { width: left, size: isDown ? SMALL : FINE, isBold: isDown, colour: isDown ? BAD : SOFT };
+  return [
+    hasIcon && sign,
+    title,
+    remark !== undefined && text(point(right(line) - px(SPACE[3]), y), remark, { ...note, align: 'end' }),
+  ];
 }

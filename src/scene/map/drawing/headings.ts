@@ -6,14 +6,15 @@ import { isBuiltIn } from '../../../model/objects/references.ts';
 import { listed as withCommas } from '../../../words/lists.ts';
 import { BAD, CANVAS, FAINT, INK, mix, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { RADIUS, SPACE } from '../../kit/scales.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { includes } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { Contents } from '../contents/index.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
 import { type Owner, ownersOf } from '../contents/owners.ts';
-import { isTarget } from '../contents/pod-looks.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -22,6 +23,7 @@ import { addOwnersAtEnd, addPodRecords, addWaiting, ownersWidth, waitingWidth } 
 import { addBand, addStepper, addTab, hasTabs } from './row-controls.ts';
 import { hueIn } from './shapes.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
+import { addTree, highlight, sizeOfTitle } from './tree.ts';
 
 /** More rows than this are striped, which leads the eye from a name to its pods. */
 const FEW_ROWS = 4;
@@ -33,10 +35,12 @@ export function addHeadings(map: MapDrawing): void {
   for (const [i, row] of layout.rows.entries()) {
     const stripe =
       (row.isThin || layout.rows.length > FEW_ROWS) && i % 2 === 0 ? mix(SURFACE, 55, 'transparent') : undefined;
-    const area = row.area;
+    // The last row's records may go on below its pods.
+    const end = row.table && row === layout.rows.at(-1) ? (layout.plane?.nodes?.y ?? 0) : 0;
+    const area = { ...row.area, height: Math.max(row.area.height, end - row.area.y) };
     sheet.backdrop(
       `ground/${row.id}`,
-      box({ ...row.cells, y: area.y, height: area.height }, { radius: 0, fill: stripe }),
+      box({ ...row.cells, y: area.y, height: row.area.height }, { radius: 0, fill: stripe }),
       {
         area,
         glides: true,
@@ -63,30 +67,34 @@ interface Lines {
 
 function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const { sheet, layout, drawn } = map;
+  const { roles } = map.contents;
   const { title, stepper } = heading;
+  const { table } = row;
   const isInline = layout.side === 'none';
-  const isBrief = row.isThin && !isInline;
-  const tab = isBrief || hasTabs(map, row) ? addTab(map, row, title) : 0;
+  const isBrief = row.isThin && !isInline && table === undefined;
+  const tab = isBrief || (hasTabs(map, row) && table === undefined) ? addTab(map, row, title) : 0;
   const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
   const line = inset(afterTab, isInline ? 10 : 0, 0);
-  const hasAllRecords = layout.side === 'plane' && heading.records !== undefined;
-  const hasOwners = isInline
-    ? layout.plane && includes(sheet.focus, 'smallPrint')
-    : layout.side === 'plane' && !row.isThin;
-  const owners = hasOwners ? ownersOf(sheet, { ...row, chips: row.related }) : [];
+  const hasAllRecords = table?.branches.some(({ owner, listed, counted }) => owner ?? listed[0] ?? counted[0]) ?? false;
+  if (table) addTree(map, row, title, table.branches);
+  const hasOwners = isInline && layout.plane && includes(sheet.focus, 'smallPrint');
+  const owners = hasOwners
+    ? ownersOf(sheet, { ...row, chips: row.related }).filter(({ isPrevious }) => !isPrevious)
+    : [];
   const free = linesBesideRecords(map, row, heading, line, hasAllRecords, owners);
   const words = wordsOf(map, row, hasAllRecords, free.status.width);
-  const { lines, status, note } = besideOwners(map, row, hasAllRecords ? [] : owners, { ...words, lines: free });
+  const { lines, status, note } = besideOwners(map, row, owners, { ...words, lines: free });
   const name = nameOf(row, lines, note ?? status, isBrief);
   const start = lines.isShared ? right(boundsOf(name)) + GAP : lines.status.x;
   const rest = { ...lines.status, x: start, width: right(lines.status) - start };
   // Above its row, it is a band that ends before the owners.
   const band = lines === free ? afterTab : { ...afterTab, width: right(lines.status) - afterTab.x };
   const drawing = [
-    isInline && box(band, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
+    table && roles.writes && roles.isSubject(row.id) && highlight(line),
+    isInline && box(band, { radius: px(RADIUS.m), fill: mix(hueIn(row, row.colour), 20) }),
     name,
     statusIn(rest, lines.isShared || note ? status : withCalls(map, row, status), note, {
-      isAtEnd: isBrief,
+      isAtEnd: isBrief || layout.side === 'plane',
       isNoteAtEnd: lines.isShared,
     }),
   ];
@@ -95,7 +103,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const spoken = spokenOf(map, row, note);
   drawn.spots.set(row.id, point(line.x - tab - 14, centre(title).y));
   sheet.add(row.id, drawing, {
-    area: isInline ? band : own,
+    area: isInline ? band : inset(own, table && !stepper ? -px(SPACE[1]) : 0, 0),
     glides: true,
     label: spoken.join(', '),
     tooltip: spoken.join('\n'),
@@ -110,7 +118,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   if (isSelected(sheet, row.id)) addConnector(map, row);
 }
 
-/** Adds the records of the row's pods, or at least of those without a node, and returns what they leave for the words. */
+/** Adds the records of the pods without a node, unless a tree has all, and returns what they leave for the words. */
 function linesBesideRecords(
   map: MapDrawing,
   row: PlacedRow,
@@ -123,15 +131,15 @@ function linesBesideRecords(
   const line = own ?? name;
   const start = own ? own.x : name.x + leastNameWidth(row, name) + GAP;
   const end = stepper ? stepper.x - GAP : right(line);
-  const listed = row.shown.filter(({ pod, node }) => (hasAll ? !isTarget(pod) : node === undefined));
+  const listed = hasAll ? [] : row.shown.filter(({ node }) => node === undefined);
   let width = end - start;
-  if (records && listed.length + owners.length > 0) addPodRecords(map, row, listed, records, 'start', owners);
+  if (records && listed.length > 0) addPodRecords(map, row, listed, records, 'start');
   else if (listed.length > 0) {
     // One that says why its pod waits needs its room more than the owners do.
     const kept = listed.length > 1 ? Math.min(ownersWidth(owners, 1) + 2 * GAP, width / 2) : 0;
-    const most = hasAll ? width - kept : waitingWidth(map, width - kept);
+    const most = waitingWidth(map, width - kept);
     const room = rect(end - most, centre(line).y - RECORD / 2, most, RECORD);
-    width -= addPodRecords(map, row, listed, room, 'end') + GAP;
+    width -= addPodRecords(map, row, listed, room, 'end', map.layout.side === 'plane') + GAP;
   }
   return { name, status: { ...line, x: start, width }, isShared: own === undefined };
 }
@@ -175,7 +183,7 @@ function nameOf(row: PlacedRow, lines: Lines, following: Note, isBrief: boolean)
     colour: row.stepsBack ? SOFT : INK,
     kindColour: row.stepsBack ? FAINT : SOFT,
     width: Math.max(leastNameWidth(row, line), room),
-    size: SMALL,
+    size: row.table?.isListed === false ? sizeOfTitle(kind, name, room) : SMALL,
     align: 'start',
   });
 }

@@ -9,7 +9,7 @@ import type { ShownRow } from '../contents/index.ts';
 import { titleOf } from '../contents/notes.ts';
 import type { Owner } from '../contents/owners.ts';
 import { countOf, type ShownPod } from '../contents/pod-looks.ts';
-import { type ApiRecord, ownedRecords, ownerRecord, podRecords } from '../contents/records.ts';
+import { type ApiRecord, ownerRecord, podCounts, podRecords } from '../contents/records.ts';
 import type { Row } from '../contents/rows.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD } from '../measures.ts';
@@ -17,19 +17,39 @@ import { SHARED, TEXT } from '../text.ts';
 import { ARROW, addRecord, addRecords, arrowBefore, recordWidth } from './records.ts';
 import { type MapDrawing, type MapSheet, selecting } from './shared.ts';
 
+type Records = Omit<ShownRow, 'bars' | 'chips'>;
+
 export function addPodRecords(
   map: MapSheet,
-  row: Omit<ShownRow, 'bars' | 'chips'>,
-  pods: ShownRow['shown'],
+  row: Records,
+  pods: readonly ShownPod[],
   room: Rect,
   align: 'start' | 'end',
-  owners: readonly Owner[] = [],
+  isPlain = false,
 ): number {
-  const { sheet, contents } = map;
+  const matters = ({ key }: ShownPod): boolean => map.contents.roles.concerns(key);
+  const listings = isPlain ? podCounts(row.id, pods) : podRecords(row.id, inNodeOrder(map, pods), matters);
+  return addRecords(map, listings, room, {
+    stepsBack: row.stepsBack,
+    align,
+    isPlain,
+    optionsOf: podOptions(map, row, pods),
+  });
+}
+
+export function inNodeOrder({ contents }: MapSheet, pods: readonly ShownPod[]): ShownPod[] {
+  const place = ({ node }: ShownPod): number =>
+    node === undefined ? Number.MAX_SAFE_INTEGER : contents.nodes.indexOf(node);
+  return pods.toSorted((one, other) => place(one) - place(other));
+}
+
+export function podOptions(
+  { sheet, contents }: MapSheet,
+  row: Records,
+  pods: readonly ShownPod[],
+): (record: ApiRecord) => BoxOptions {
   const byKey = new Map(pods.map((pod) => [pod.key, pod]));
-  const optionsOf = (record: ApiRecord): BoxOptions => {
-    if (record.isOwner) return ownerOptions(map, row, record);
-    const { keys, words } = record;
+  return ({ keys, words }) => {
     const own = keys.flatMap((key) => byKey.get(key) ?? []);
     const [first] = own;
     const isCounted = countOf(own) > 1;
@@ -50,14 +70,6 @@ export function addPodRecords(
       isActive: keys.some((key) => contents.roles.concerns(key)),
     };
   };
-  const place = ({ node }: ShownPod): number =>
-    node === undefined ? Number.MAX_SAFE_INTEGER : contents.nodes.indexOf(node);
-  const inOrder = (some: readonly ShownPod[]): ShownPod[] => some.toSorted((one, other) => place(one) - place(other));
-  const matters = ({ key }: ShownPod): boolean => contents.roles.concerns(key);
-  const sorted = owners.map((owner) => ({ ...owner, pods: inOrder(owner.pods) }));
-  const listings =
-    owners.length > 0 ? ownedRecords(row.id, sorted, matters) : podRecords(row.id, inOrder(pods), matters);
-  return addRecords(map, listings, room, { stepsBack: row.stepsBack, align, optionsOf });
 }
 
 /** The width that owners take at the end of a heading, with the arrow that leads to them. */
@@ -79,7 +91,7 @@ export function addOwnersAtEnd(map: MapDrawing, row: PlacedRow, owners: readonly
   return ownersWidth(owners, form);
 }
 
-function ownerOptions({ sheet, contents }: MapSheet, row: Row, { keys }: ApiRecord): BoxOptions {
+export function ownerOptions({ sheet, contents }: MapSheet, row: Row, { keys }: Pick<Owner, 'keys'>): BoxOptions {
   const [key = ''] = keys;
   const object = sheet.state.object(key);
   if (object === undefined) return { tooltip: TEXT.owner.outlived };

@@ -14,13 +14,15 @@ import {
   SURFACE,
   WARN,
 } from '../../kit/colours.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { RADIUS, SPACE } from '../../kit/scales.ts';
 import type { Colour, Paint } from '../../kit/scene.ts';
 import { WARN_SURFACE } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, type Drawing, glyph } from '../../kit/sheet/marks.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 import type { ApiRecord } from '../contents/records.ts';
 import { OWNED } from '../layout/rows.ts';
 import { type Placed, RECORD, RECORD_PITCH, widthOf } from '../measures.ts';
@@ -32,19 +34,23 @@ type Style = Paint & { readonly ink: Colour; readonly sign: string; readonly acc
 
 const STYLES: Readonly<Record<ApiRecord['state'], Style>> = {
   good: { fill: SURFACE, stroke: OUTLINE, ink: INK, sign: GLYPHS.check, accent: GOOD },
-  waits: { fill: WARN_SURFACE, stroke: AMBER, strokeWidth: 2, ink: WARN, sign: GLYPHS.hourglass, accent: WARN },
-  bad: { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2, ink: BAD, sign: GLYPHS.x, accent: BAD },
+  waits: { fill: WARN_SURFACE, stroke: AMBER, ink: WARN, sign: GLYPHS.hourglass, accent: WARN },
+  bad: { fill: BAD_SURFACE, stroke: BAD, ink: BAD, sign: GLYPHS.x, accent: BAD },
   leaving: { fill: SURFACE, stroke: OUTLINE, isDashed: true, ink: SOFT, sign: GLYPHS.trash, accent: SOFT },
 };
 
-const WRITTEN = { fill: ACTING_SURFACE, stroke: BRAND, strokeWidth: 2.5, ink: BRAND, accent: BRAND };
 const INDENT = 33;
+const MARGIN = px(SPACE[2]) + 1;
+/** The room for a sign at the end of a line of the table. */
+export const SIGN = px(20);
 /** The room for an arrow from an owner to what it owns. */
 export const ARROW = OWNED.indent;
 
 export interface RecordsOptions {
   readonly stepsBack?: boolean;
   readonly align?: 'start' | 'end';
+  /** They are words in a line of the API server's table. Elsewhere each is a chip. */
+  readonly isPlain?: boolean;
   optionsOf(record: ApiRecord): BoxOptions;
 }
 
@@ -57,11 +63,11 @@ export function addRecords(
 ): number {
   let placed: PlacedRecord[] = [];
   for (const listing of listings) {
-    const ways = listing[0]?.isOwner
-      ? TREES.map((tree) => inTree(listing, room, tree))
+    const ways = options.isPlain
+      ? [inWords(listing, room)]
       : [true, false].map((breaks) => inLines(listing, room, breaks));
     const fitting = ways.find((all) =>
-      all.every(({ area }) => right(area) <= right(room) && bottom(area) <= bottom(room)),
+      all.every(({ area }) => right(area) <= right(room) && bottom(area) <= bottom(room) + 1),
     );
     placed = fitting ?? squeezed(listing, room);
     if (fitting) break;
@@ -70,7 +76,6 @@ export function addRecords(
   const shift = options.align === 'end' ? right(room) - end : 0;
   for (const record of placed)
     addRecord(map, { ...record, area: { ...record.area, x: record.area.x + shift } }, options);
-  if (placed[0]?.isOwner) addArrows(map, placed, room);
   return end - room.x;
 }
 
@@ -100,44 +105,24 @@ function inLines(records: readonly ApiRecord[], room: Rect, breaks: boolean): Pl
 }
 
 export const recordWidth = ({ words, isOwner }: Pick<ApiRecord, 'words' | 'isOwner'>): number =>
-  widthOf(words) + (isOwner ? 20 : INDENT + 11);
+  widthOf(words) + (isOwner ? MARGIN : INDENT) + MARGIN;
 
-/** An owner's pods stand below it, beside it, or both, or else all owners share their lines. */
-const TREES = ['below', 'beside', 'both', 'shared'] as const;
+/** A bare number needs its sign to mean something, and a wait has its ring. */
+const hasPlainSign = ({ words, share }: ApiRecord): boolean => share !== undefined || /^\d+$/.test(words);
 
-function inTree(records: readonly ApiRecord[], room: Rect, tree: (typeof TREES)[number]): PlacedRecord[] {
-  let x = room.x + ARROW;
-  let y = room.y + Math.min(3, (room.height - RECORD) / 2);
-  let indent = x;
-  return records.map((record, i) => {
-    const width = recordWidth(record);
-    const isFirstPod = !record.isOwner && records[i - 1]?.isOwner === true;
-    if (record.isOwner) indent = room.x + ARROW;
-    if (isFirstPod) {
-      x += ARROW - 6;
-      indent = tree === 'below' || tree === 'both' ? indent + ARROW : x;
-    }
-    const breaks = record.isOwner ? tree !== 'shared' : isFirstPod ? tree === 'below' : x + width > right(room);
-    if (i > 0 && breaks) {
-      x = indent;
-      y += RECORD_PITCH;
-    } else if (i > 0 && record.isOwner) x += 8;
-    const area = rect(x, y, width, RECORD);
-    x += width + 6;
-    return { ...record, area, tagWidth: 0 };
-  });
-}
+const isLoud = ({ state }: ApiRecord): boolean => state === 'bad' || state === 'waits';
 
-/** From the workload's name to each owner that begins a line, and from an owner to its first pod. */
-function addArrows({ sheet }: MapSheet, records: readonly PlacedRecord[], room: Rect): void {
-  const down = (x: number, y: number, to: Rect): Drawing =>
-    arrowAlong([point(x + OWNED.stem, y), point(x + OWNED.stem, centre(to).y), point(to.x - 2, centre(to).y)]);
-  for (const [i, { id, isOwner, area }] of records.entries()) {
-    if (!isOwner) continue;
-    const pod = records[i + 1]?.isOwner ? undefined : records[i + 1]?.area;
-    const toPod = pod && (pod.y > area.y ? down(area.x, bottom(area), pod) : arrowBefore(pod));
-    sheet.lines(`owner/${id}`, [area.x === room.x + ARROW && down(room.x, room.y, area), toPod]);
-  }
+/** What is well comes first. */
+function inWords(records: readonly ApiRecord[], room: Rect): PlacedRecord[] {
+  let { x } = room;
+  return records
+    .toSorted((one, other) => Number(isLoud(one)) - Number(isLoud(other)))
+    .map((record) => {
+      const width = widthOf(record.words, isLoud(record)) + (hasPlainSign(record) ? SIGN : 0);
+      const area = { ...room, x, width };
+      x += width + px(SPACE[3]);
+      return { ...record, area, tagWidth: 0 };
+    });
 }
 
 export const arrowBefore = (area: Rect): Drawing =>
@@ -154,33 +139,79 @@ function squeezed(records: readonly ApiRecord[], room: Rect): PlacedRecord[] {
   }));
 }
 
-export function addRecord(map: MapSheet, record: PlacedRecord, { stepsBack, optionsOf }: RecordsOptions): void {
-  const { sheet, contents, drawn } = map;
-  const { id, words, state, share, keys, tag, tagWidth, area: whole } = record;
+interface Tone {
+  readonly ink: Colour;
+  readonly accent: Colour;
+  /** The story's step is writing it. */
+  readonly isWritten: boolean;
+  readonly isQuiet: boolean;
+}
+
+const isFrozen = ({ contents }: MapSheet): boolean => contents.plane?.apiserver.mode === 'down';
+
+export function toneOf(map: MapSheet, { keys, state, share }: ApiRecord, stepsBack = false): Tone {
+  const { roles } = map.contents;
+  const isWritten = roles.writes && state !== 'bad' && share === undefined && keys.some((key) => roles.isSubject(key));
+  const isQuiet = isFrozen(map) || (stepsBack && state === 'good');
+  const colour = isQuiet ? FAINT : isWritten ? BRAND : undefined;
+  return { ink: colour ?? STYLES[state].ink, accent: colour ?? STYLES[state].accent, isWritten, isQuiet };
+}
+
+export const signOf = ({ state, share }: ApiRecord, at: Point, colour: Colour): Drawing =>
+  share === undefined
+    ? glyph(at, STYLES[state].sign, px(14), colour, state === 'good' || state === 'bad' ? 2.6 : 2.2)
+    : ring(at, share, px(5.5));
+
+/** Tells the later parts of the drawing where the record of these objects is. */
+export function noteRecord({ drawn }: MapSheet, keys: readonly string[], area: Rect): void {
+  for (const key of keys.slice(0, 50)) {
+    drawn.records.set(key, area);
+    drawn.spots.set(key, point(right(area) + px(14), centre(area).y));
+  }
+}
+
+export function addRecord(map: MapSheet, record: PlacedRecord, options: RecordsOptions): void {
+  const { id, keys, tagWidth, area: whole } = record;
   const area = rect(whole.x + tagWidth, whole.y, whole.width - tagWidth, whole.height);
-  const isFrozen = contents.plane?.apiserver.mode === 'down';
-  const isNamed = keys.some((key) => contents.roles.isSubject(key));
-  const isWritten = isNamed && contents.roles.writes && state !== 'bad' && share === undefined;
-  const tint = record.colour && !stepsBack ? { fill: mix(record.colour, 20) } : {};
-  const { ink, sign, accent, ...paint } = { ...STYLES[state], ...tint, ...(isWritten && WRITTEN) };
-  const isQuiet = isFrozen || (stepsBack && state === 'good');
+  const tone = toneOf(map, record, options.stepsBack);
+  noteRecord(map, keys, area);
+  if (!options.isPlain)
+    for (const key of keys.slice(0, 50)) map.drawn.spots.set(key, point(right(area) + 2, area.y + 7));
+  const drawing = options.isPlain ? plainShape(record, tone) : chipShape(map, record, area, tone);
+  map.sheet.add(id, drawing, { area: whole, glides: true, ...options.optionsOf(record) });
+}
+
+function plainShape(record: PlacedRecord, { ink, accent }: Tone): Drawing {
+  const { words, area } = record;
+  const { y } = centre(area);
+  const isBold = isLoud(record);
+  const sign = hasPlainSign(record) && area.width >= SIGN + widthOf(words, isBold) - 1 ? SIGN : 0;
+  const style = { width: area.width - sign + 1, align: 'end', isName: true, isBold } as const;
+  return [
+    text(point(right(area) - sign, y), words, { ...style, colour: ink === INK ? SOFT : ink }),
+    sign > 0 && signOf(record, point(right(area) - px(7), y), accent),
+  ];
+}
+
+function chipShape(map: MapSheet, record: PlacedRecord, area: Rect, tone: Tone): Drawing {
+  const { words, state, tag, tagWidth, colour } = record;
+  const { fill, stroke, isDashed } = STYLES[state];
+  const tint = colour && !tone.isQuiet ? mix(colour, 20) : fill;
+  const paint = tone.isWritten ? { fill: ACTING_SURFACE, stroke: BRAND } : { fill: tint, stroke };
   const at = point(area.x + 18, centre(area).y);
   const hasSign = !record.isOwner && area.width >= INDENT + widthOf(words) + 4;
-  const style = { colour: isQuiet ? FAINT : ink, isName: true };
-  const drawing = [
-    box(area, { radius: 8, strokeWidth: 1.4, ...paint, ...(isFrozen && { isDashed: true }) }),
-    tagWidth > 0 && text(point(whole.x, at.y), tag ?? '', { width: tagWidth, align: 'start', isBold: true }),
-    hasSign &&
-      (share === undefined
-        ? glyph(at, sign, 18, isQuiet ? FAINT : accent, state === 'good' || state === 'bad' ? 3 : 2.2)
-        : ring(at, share)),
+  const style = { colour: tone.ink, isName: true };
+  return [
+    box(area, {
+      radius: px(RADIUS.s),
+      strokeWidth: px(1),
+      ...paint,
+      ...((isDashed || isFrozen(map)) && { isDashed: true }),
+    }),
+    tagWidth > 0 && text(point(record.area.x, at.y), tag ?? '', { width: tagWidth, align: 'start', isBold: true }),
+    hasSign && signOf(record, at, tone.accent),
     hasSign
       ? text(point(area.x + INDENT, at.y), words, { ...style, width: area.width - INDENT, align: 'start' })
       : text(centre(area), words, { ...style, width: area.width - 2 }),
   ];
-  for (const key of keys.slice(0, 50)) {
-    drawn.records.set(key, area);
-    drawn.spots.set(key, point(right(area) + 2, area.y + 7));
-  }
-  sheet.add(id, drawing, { area: whole, glides: true, ...optionsOf(record) });
 }

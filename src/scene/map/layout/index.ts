@@ -16,11 +16,12 @@ import type { ShownPod } from '../contents/pod-looks.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
-import { heightAbove, type PlaneLayout, planeBeside, roomBelowRows } from './plane.ts';
+import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
 import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
+import { withTables } from './table.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
 
 export interface Layout {
@@ -58,7 +59,7 @@ export interface PlacedColumn extends Column {
 
 const MOST_COLUMNS = 6;
 const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, alone: 700 };
-const PLANE = { least: 380, most: 560 };
+const PLANE = { least: 400, most: 600 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
 const BELOW_PLATES = { usual: 20, steady: 10 };
@@ -125,12 +126,12 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const notesHeight = plateHeight > 0 && hasNotes ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
-  const shelf = placeShelf(sheet, contents, shelfRoom, fit);
+  const shelf = placeShelf(sheet, contents, shelfRoom, fit, isBeside && isLow);
   const nodesFoot = tiles.height + notesHeight + metersHeight + agents.height + 4;
   const footAt = (low: boolean): number =>
     Math.max(
       nodesFoot,
-      side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, low) : -plateHeight),
+      side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(sheet, plane, low) : -plateHeight),
     );
   // The list of a story's steps takes its room from the pods, and leaves the control plane its name.
   const isLowForList = sheet.focus.chain?.isOpened === true && !isSteady && (fit.fullHeight ?? 0) >= LOW_SHEET;
@@ -147,8 +148,9 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   // On a steady map the top takes none of it, because the rows' height changes with their status.
   const spare = isSteady ? 0 : aboveFoot - rowsHeight(sheet, contents, rowsRoom);
   const topHeight = topHeightOf(sheet, contents, { isLow, spare, isSnug: fit.isSnug });
-  const trayTop = Math.max(topHeight.height, isBeside && plane ? heightAbove(sheet, plane, side.width, isLow) : 0);
-  const top = trayTop + GAP;
+  const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
+  const trayTop = Math.max(topHeight.height, head.top);
+  const top = Math.max(trayTop + GAP, head.recordsTop);
   const rows = placeRows(sheet, contents, rowsRoom, { top, free: aboveFoot - top, taken });
   const needed = endOf(rows, top + (rows.length === 0 ? fit.leastEmpty : 0));
   const isFootLow = isLow || (taken > 0 && needed > aboveFoot - taken);
@@ -173,22 +175,24 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const hidden = isSteady ? Math.max(0, plateY + plateHeight - sheet.height) : 0;
   const placedAgents = { ...agents, y: plateY - agents.height - (hidden <= foot - nodesFoot ? hidden : 0) };
   const capacity = { ...span, y: placedAgents.y - metersHeight, height: metersHeight };
-  const frame = rect(side.x, trayTop, side.width, plateY + plateHeight - trayTop);
+  const serverTop = top - head.recordsTop + head.top;
+  const frame = rect(side.x, serverTop, side.width, plateY + plateHeight - serverTop);
   const planeRoom = rect(span.x, plateY + plateHeight, span.width, planeHeight);
   const placedPlane =
     plane &&
     (isBeside
-      ? planeBeside(sheet, plane, frame, { isLow, isFootLow, annexWidth })
+      ? planeBeside(sheet, plane, frame, { isLow, isFootLow, annex: annexArea })
       : planeBelow(sheet, plane, planeRoom, lacksPlates));
   const shelfY = shelfTop(side, placedPlane, bottom(planeRoom), shelf.height);
-  const topRoom = rect(isBeside ? start : margin, 0, end - (isBeside ? start : margin), trayTop);
+  const topStart = isBeside ? Math.max(start, head.end + 2 * GAP) : margin;
+  const topRoom = rect(topStart, 0, end - topStart, trayTop);
   return {
     side: side.kind,
     columns: placed,
     podsByColumn: podSorter(placed),
     annex,
     hasRuleDots,
-    rows,
+    rows: isBeside ? withTables(sheet, contents, rows, { ...side.inner, y: top, height: shelfY - top }) : rows,
     grid: { ...span, y: trayTop, height: rowsEnd - trayTop },
     top: topOf(sheet, contents, topRoom, { ...topHeight, isLow, columns: placed, annex, hasRuleDots }),
     tiles: { ...tiles, y: capacity.y - notesHeight - tiles.height },
@@ -212,7 +216,7 @@ function leastRoomyHeight({ focus }: Sheet, { plannedRows }: Contents): number {
 const narrowed = (side: Side, by: number): Side => ({
   ...side,
   width: side.width - by,
-  inner: { ...side.inner, width: side.inner.width - by },
+  inner: by === 0 ? side.inner : recordsIn({ x: side.x, width: side.width - by }),
 });
 
 /** A fleet has a thousand nodes and few pods to look at, so the nodes are visited once and not for each row. */
@@ -235,8 +239,8 @@ function sideOf(sheet: Sheet, contents: Contents, fit: Fit, x: number, gap: numb
   const { plane, parts, nodes, rows, pooling } = contents;
   const left = width - 2 * x - clamp(nodes.length, 2, 3) * COLUMN.beside;
   if (plane && left >= PLANE.least + 24) {
-    const own = Math.round(clamp(0.2 * width + 195, PLANE.least, Math.min(PLANE.most, left - 24)));
-    return { kind: 'plane', x, width: own, inner: rect(x + 28, 0, own - 56, 0) };
+    const own = Math.round(clamp(0.2 * width + 152, PLANE.least, Math.min(PLANE.most, left - 24)));
+    return { kind: 'plane', x, width: own, inner: recordsIn({ x, width: own }) };
   }
   // In a list, a name and its status share one line.
   const [share, most] = contents.plannedRows > MOST_ROOMY ? [0.26, GUTTER.ofList] : [0.2, GUTTER.most];

@@ -4,7 +4,8 @@ import { bottom, centre, columns, point, type Rect, rect, right } from '../../ki
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Member, Plane } from '../contents/plane.ts';
 import { GAP, PLATE } from '../measures.ts';
-import { inLine, PAD, type PlacedMember, type PlaneLayout, stripOf } from './plane.ts';
+import { inLine, type PlacedMember, stripOf } from './members.ts';
+import { PAD, type PlaneLayout } from './plane.ts';
 
 const STRIP = { wire: 14, header: 40, members: 36, pitch: 42 };
 /** Each line that follows the first has a lane at the right end, for its wire. */
@@ -72,7 +73,7 @@ export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: bool
 
 /** The wires end at `serverEnd`. */
 function firstLine(sheet: Sheet, plane: Plane, line: Rect, serverEnd: number): PlacedMember[] {
-  return inLine(sheet, inFirstLine(plane), line, 6).map((member) => {
+  return inLine(sheet, inFirstLine(plane), line, 6, { fills: inFirstLine(plane).length > 2 }).map((member) => {
     const { x } = centre(member.area);
     const isButton = buttonsOf(plane).some(({ id }) => id === member.id);
     return isButton ? member : { ...member, wire: [point(x, line.y), point(x, serverEnd)] };

@@ -1,219 +1,209 @@
 /** The control plane: the first machine, to the left of the nodes. */
 
-import { bottom, centre, columns, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import {
+  bottom,
+  centre,
+  clamp,
+  columns,
+  inset,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  right,
+} from '../../kit/geometry.ts';
+import { SPACE } from '../../kit/scales.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { roomAround } from '../../kit/staging.ts';
+import { px } from '../../kit/sheet/units.ts';
+import { isFar, roomAround } from '../../kit/staging.ts';
 import type { Member, Plane } from '../contents/plane.ts';
-import { GAP, LINE, PART, PLATE, type Placed, RECORD_PITCH, SWITCH, TARGET, widthOf } from '../measures.ts';
+import { PLATE, type Placed } from '../measures.ts';
+import { cardWidth, inLine, type PlacedMember, stripOf } from './members.ts';
 
 export interface PlaneLayout {
   readonly grounds: readonly Rect[];
   readonly apiserver: Placed<Member>;
   /** The line with its name. */
   readonly header: Rect;
-  /** The records of the nodes, and above them a line about those if there is room. */
+  /** The line at its foot, for the records of the nodes. */
   readonly nodes?: Rect;
   readonly members: readonly PlacedMember[];
   readonly plates: readonly Placed<{ readonly name: string }>[];
 }
 
-export interface PlacedMember extends Member {
-  readonly area: Rect;
-  readonly name: string;
-  readonly hasIcon: boolean;
-  /** Its line to the API server, or for the cloud to its controller manager. */
-  readonly wire?: readonly Point[];
-  /** The strip for its replicas. */
-  readonly strip?: Rect;
+export const PAD = px(SPACE[3]);
+/** Between the control plane and what stands outside it. The wires of those run down its middle. */
+const AISLE = px(SPACE[8]);
+/** The least width that the users need above the nodes. */
+const FOR_USERS = px(300);
+const LEAST_PLATE = px(72);
+const WITH_REPLICAS = px(52);
+
+const inUnits = <Name extends string>(pixels: Record<Name, number>): Record<Name, number> =>
+  Object.fromEntries(Object.entries<number>(pixels).map(([name, value]) => [name, Math.round(px(value))])) as Record<
+    Name,
+    number
+  >;
+
+/** The heights of the column's parts, from the top. */
+const ROOMY = inUnits({ margin: 16, rim: 12, card: 52, wire: 16, header: 44, foot: 38, link: 16, etcd: 60, base: 12 });
+const LOW = inUnits({ margin: 16, rim: 12, card: 36, wire: 12, header: 36, foot: 30, link: 10, etcd: 34, base: 8 });
+const LOWEST = { ...LOW, ...inUnits({ margin: 4, rim: 8, card: 32, wire: 10, header: 32 }) };
+
+/** A lesson and a slide are enlarged, and need their height for the records. */
+function heightsIn({ focus }: Sheet, isLow: boolean): typeof ROOMY {
+  if (isFar(focus) || !roomAround(focus).isSteady) return isLow ? LOWEST : LOW;
+  return isLow ? LOW : ROOMY;
 }
 
-export const PAD = 14;
-const ICON = 30;
-const REPLICAS = 28;
-/** kubectl has no box, and is only its words. */
-const CLIENT = TARGET;
-/** The width of a replica's place beside a name, alone and with a switch or a plug. */
-const REPLICA = { alone: 42, withControl: 64 };
+/** The control plane's left edge and its width. */
+type Column = Pick<Rect, 'x' | 'width'>;
 
-const headerHeight = (isLow: boolean): number => (isLow ? 36 : 44);
-const wireLength = (isLow: boolean): number => (isLow ? 14 : 24);
-const nodesHeight = (isLow: boolean): number => RECORD_PITCH + (isLow ? 6 : LINE + 14);
-const etcdHeight = (isLow: boolean): number => (isLow ? PART + 10 : PART + 22);
+/** The left and right edge of the records. */
+export const recordsIn = ({ x, width }: Column): Rect =>
+  inset(rect(x, 0, width, 0), PAD + (width > px(360) ? px(SPACE[4]) : PAD), 0);
 
-/** From the top of the sheet to the top of the nodes. */
-export function heightAbove(sheet: Sheet, plane: Plane, width: number, isLow: boolean): number {
-  const { members, trayTop } = above(sheet, plane, rect(0, 0, width, 0), isLow);
-  return headerHeight(isLow) + (isLow ? 4 : 12) - Math.min(trayTop, ...members.map(({ area }) => area.y));
+export interface PlaneHead {
+  /** The top of the API server, and the top of its records. */
+  readonly top: number;
+  readonly recordsTop: number;
+  /** The right end of what stands above the nodes. */
+  readonly end: number;
 }
 
-/** From the end of the rows to the plates. */
-export const roomBelowRows = ({ etcd }: Plane, isLow: boolean): number =>
-  nodesHeight(isLow) + (etcd ? etcdHeight(isLow) : PAD);
+export function headOf(sheet: Sheet, plane: Plane, column: Column, isLow: boolean): PlaneHead {
+  const { margin, header } = heightsIn(sheet, isLow);
+  const { members, trayTop } = above(sheet, plane, { ...column, y: 0, height: 0 }, isLow);
+  const top = Math.max(margin - trayTop, ...members.map(({ area }) => px(SPACE[1]) - area.y));
+  return { top, recordsTop: top + header, end: Math.max(0, ...members.map(({ area }) => right(area))) };
+}
 
-/** `frame` begins at the top of the nodes, and ends below the plates. */
+/** From the end of the records to the plates. */
+export function roomBelowRows(sheet: Sheet, { etcd }: Plane, isLow: boolean): number {
+  const heights = heightsIn(sheet, isLow);
+  return heights.foot + (etcd ? heights.link + heights.etcd : 0) + heights.base;
+}
+
+/** `frame` begins at the top of the API server, and ends below the plates. */
 export function planeBeside(
   sheet: Sheet,
   plane: Plane,
   frame: Rect,
-  {
-    isLow,
-    isFootLow,
-    annexWidth,
-  }: { readonly isLow: boolean; readonly isFootLow: boolean; readonly annexWidth: number },
+  { isLow, isFootLow, annex }: { readonly isLow: boolean; readonly isFootLow: boolean; readonly annex: Rect },
 ): PlaneLayout {
+  const { foot, etcd: etcdHeight, base } = heightsIn(sheet, isFootLow);
   const plateY = bottom(frame) - PLATE;
-  const top = frame.y + GAP - headerHeight(isLow);
-  const end = plateY - (plane.etcd ? etcdHeight(isFootLow) : PAD);
-  const area = rect(frame.x + PAD, top, frame.width - 2 * PAD, end - top);
-  const inner = rect(area.x + PAD, top, area.width - 2 * PAD, headerHeight(isLow));
-  const { members, trayTop, bump } = above(sheet, plane, { ...frame, y: top }, isLow);
+  const end = plateY - roomBelowRows(sheet, plane, isFootLow) + foot;
+  const area = rect(frame.x + PAD, frame.y, frame.width - 2 * PAD, end - frame.y);
+  const header = { ...recordsIn(frame), y: area.y, height: heightsIn(sheet, isLow).header };
+  const { members, trayTop } = above(sheet, plane, frame, isLow);
   const ground = rect(frame.x, trayTop, frame.width, bottom(frame) - trayTop);
-  const plates = columns(rect(frame.x, plateY, frame.width + annexWidth, PLATE), plane.machines.length, 4);
-  const etcd =
-    plane.etcd && etcdBelow(sheet, plane, plane.etcd, area, plateY - PART - (isFootLow ? 4 : GAP), isFootLow);
+  const machines = machinesWithPlates(plane, frame.width);
+  const plates = columns(rect(frame.x, plateY, frame.width + annex.width, PLATE), machines.length, px(2));
+  const line = { ...area, y: plateY - base - etcdHeight, height: etcdHeight };
+  const placedPlates = machines.map((name, i) => ({ name, area: plates[i] as Rect }));
   return {
-    grounds: [
-      ground,
-      ...(bump ? [bump] : []),
-      ...(annexWidth > 0 ? [{ ...frame, width: frame.width + annexWidth }] : []),
-    ],
+    grounds: annex.width > 0 ? [ground, { ...annex, x: frame.x, width: frame.width + annex.width }] : [ground],
     apiserver: { ...plane.apiserver, area },
-    header: inner,
-    nodes: { ...inner, y: end - nodesHeight(isFootLow), height: nodesHeight(isFootLow) },
-    members: etcd ? [...members, etcd] : members,
-    plates: plane.machines.map((name, i) => ({ name, area: plates[i] as Rect })),
+    header,
+    nodes: { ...header, y: end - foot, height: foot },
+    members: plane.etcd ? [...members, etcdIn(sheet, plane, plane.etcd, line, end, placedPlates)] : members,
+    plates: placedPlates,
   };
 }
 
-/** The place of its members, at its right end. */
-export function stripOf(sheet: Sheet, { machines }: Plane, { replicas }: Member, area: Rect): Rect | undefined {
-  const hasControls = replicas.some(
-    ({ address, host }) =>
-      (!machines.includes(host) && sheet.offers(`plug/${host}`)) || sheet.isAskedFor(`switch/${address}`),
-  );
-  const width = Math.min(replicas.length * (hasControls ? REPLICA.withControl : REPLICA.alone), area.width - 100);
-  return width > 0 ? rect(right(area) - width - 4, area.y + 2, width, area.height - 4) : undefined;
+/** A machine that runs only etcd has a plate too, if there is room for all of them. */
+function machinesWithPlates({ machines, etcd }: Plane, width: number): readonly string[] {
+  const all = [...new Set([...machines, ...(etcd?.replicas.map(({ host }) => host) ?? [])])];
+  return width / all.length >= LEAST_PLATE ? all : machines;
 }
 
-function etcdBelow(sheet: Sheet, plane: Plane, etcd: Member, apiserver: Rect, y: number, isLow: boolean): PlacedMember {
-  const wanted = etcd.replicas.length > 0 ? apiserver.width : widthFor(sheet, etcd, 'etcd', true) + 170;
-  const width = Math.min(apiserver.width, wanted);
-  const height = isLow ? PART - 6 : PART;
-  const area = rect(centre(apiserver).x - width / 2, y + PART - height, width, height);
+/** Each member stands on the plate of its machine. */
+function etcdIn(
+  sheet: Sheet,
+  plane: Plane,
+  etcd: Member,
+  area: Rect,
+  serverEnd: number,
+  plates: PlaneLayout['plates'],
+): PlacedMember {
   const { x } = centre(area);
-  return {
-    ...etcd,
-    area,
-    name: 'etcd',
-    hasIcon: true,
-    wire: [point(x, area.y), point(x, bottom(apiserver))],
-    strip: stripOf(sheet, plane, etcd, area),
-  };
-}
-
-const widthFor = (sheet: Sheet, { id, replicas }: Member, name: string, hasIcon: boolean): number =>
-  Math.max(
-    widthOf(name, true) + 22 + (hasIcon ? ICON : 0) + (sheet.isAskedFor(`switch/${id}`) ? SWITCH - 6 : 0),
-    replicas.length * 30,
-  );
-
-/** Members side by side, with their longest names and their icons as far as those fit. */
-export function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap: number): PlacedMember[] {
-  const forms = [0, 0, 1, 2].map((place, i) =>
-    members.map((member) => {
-      const name = member.names[Math.min(place, member.names.length - 1)] ?? '';
-      return { ...member, name, hasIcon: i === 0, width: widthFor(sheet, member, name, i === 0) };
-    }),
-  );
-  const total = (form: (typeof forms)[number]): number => form.reduce((sum, { width }) => sum + width, 0);
-  const free = room.width - gap * (members.length - 1);
-  const tightest = (forms.at(-1) as (typeof forms)[number]).map((one) =>
-    one.canBeIcon ? { ...one, name: '', hasIcon: true, width: PART } : one,
-  );
-  const form = forms.find((one) => total(one) <= free) ?? tightest;
-  // An icon has to stay large enough to press.
-  const fixed = form === tightest ? total(form.filter(({ canBeIcon }) => canBeIcon)) : 0;
-  const squeeze = Math.min(1, (free - fixed) / (total(form) - fixed || 1));
-  let { x } = room;
-  return form.map(({ width, ...member }) => {
-    const isFixed = fixed > 0 && member.canBeIcon;
-    const area = rect(x, room.y, isFixed ? width : Math.floor(width * squeeze), room.height);
-    x = right(area) + gap;
-    return { ...member, area };
+  const placed = { ...etcd, area, name: 'etcd', hasIcon: true, wire: [point(x, area.y), point(x, serverEnd)] };
+  const places = etcd.replicas.flatMap(({ host }) => plates.find(({ name }) => name === host)?.area ?? []);
+  if (places.length < Math.max(2, etcd.replicas.length)) return { ...placed, strip: stripOf(sheet, plane, etcd, area) };
+  const seats = places.map((plate) => {
+    const start = Math.max(area.x, plate.x + px(3));
+    return rect(start, area.y, Math.min(right(area), right(plate) - px(3)) - start, area.height);
   });
+  return { ...placed, seats };
 }
 
 /** What stands above the API server, whose top is at `frame.y`. */
-function above(
+function above(sheet: Sheet, plane: Plane, frame: Rect, isLow: boolean): { members: PlacedMember[]; trayTop: number } {
+  const { rim, card, wire } = heightsIn(sheet, isLow);
+  const own = [...plane.controllers, ...(plane.cloudController ? [plane.cloudController] : [])];
+  const hasReplicas = own.some(({ replicas }) => replicas.length > 0);
+  const height = hasReplicas ? Math.max(card, WITH_REPLICAS) : card;
+  const line = rect(frame.x + PAD, frame.y - wire - height, frame.width - 2 * PAD, height);
+  const cards = inLine(sheet, own, line, own.length > 2 ? px(SPACE[2]) : PAD, { fills: true }).map((member) => {
+    const { area, replicas } = member;
+    const { x } = centre(area);
+    const strip = rect(area.x + px(4), centre(area).y - px(1), area.width - px(8), area.height / 2);
+    return { ...member, wire: [point(x, bottom(area)), point(x, frame.y)], ...(replicas.length > 0 && { strip }) };
+  });
+  const trayTop = (cards.length > 0 ? line.y : frame.y) - rim;
+  return { members: [...cards, ...outside(sheet, plane, frame, { cards, trayTop, isLow })], trayTop };
+}
+
+/** The cloud, the reader and the reader's programs stand beside the control plane, or in a narrow room above it. */
+function outside(
   sheet: Sheet,
   plane: Plane,
   frame: Rect,
-  isLow: boolean,
-): { members: PlacedMember[]; trayTop: number; bump?: Rect } {
-  const { you, programs, balancer, controllers, cloudController } = plane;
-  const down = (x: number, from: number): Point[] => [point(x, from), point(x, frame.y)];
-  const first = controllers.length > 0 || !cloudController ? controllers : [cloudController];
-  const second = first === controllers ? cloudController : undefined;
-  const hasReplicas = first.some(({ replicas }) => replicas.length > 0);
-  const partHeight = isLow ? PART - 4 : PART + 4;
-  const heightOf = (member: Member | undefined): number => partHeight + (member?.replicas.length ? REPLICAS - 4 : 0);
-  const withStrip = (member: PlacedMember): PlacedMember => {
-    const { area, replicas } = member;
-    const strip = rect(area.x + 4, bottom(area) - REPLICAS - 2, area.width - 8, REPLICAS);
-    return replicas.length > 0 ? { ...member, strip } : member;
-  };
-  const lane = right(frame) - PAD - 26;
-  const reserved = balancer ? 58 : you || programs.length > 0 ? 40 : 0;
-  const height = first.length > 0 || balancer ? partHeight + (hasReplicas ? REPLICAS - 4 : 0) : 0;
-  const line = rect(frame.x + PAD, frame.y - wireLength(isLow) - height, frame.width - 2 * PAD - reserved, height);
-  const members = inLine(sheet, first, line, PAD).map((member) =>
-    withStrip({ ...member, wire: down(centre(member.area).x, bottom(member.area)) }),
-  );
-  const trayTop = (height > 0 ? line.y : frame.y) - (isLow ? GAP : PAD);
-  let y = trayTop;
-  let bump: Rect | undefined;
-  let taken = 0;
-  if (second) {
-    // Its line runs down between the two below it.
-    const x = right(members[0]?.area ?? line) + PAD / 2;
-    const room = { ...line, y: line.y - GAP - heightOf(second), height: heightOf(second), width: line.width - 90 };
-    const [manager] = inLine(sheet, [second], room, 0) as [PlacedMember];
-    const area = { ...manager.area, width: Math.max(manager.area.width, x + 16 - room.x) };
-    members.push(withStrip({ ...manager, area, wire: down(x, bottom(area)) }));
-    y = area.y - (isLow ? GAP : PAD);
-    bump = rect(frame.x, y, area.width + 2 * PAD, trayTop - y + 2 * PAD);
-    taken = bump.width;
-  }
-  if (balancer) {
-    const area = rect(lane - 21, bottom(line) - PART, PART, PART);
-    members.push({ ...balancer, area, name: '', hasIcon: true, wire: down(lane, bottom(area)) });
-  }
-  const client = (member: Member, end: number, top: number, room: number): PlacedMember => {
-    const name = member.names.find((one) => widthOf(one, true) + ICON + GAP <= room) ?? member.names.at(-1) ?? '';
-    const width = Math.min(room, widthOf(name, true) + ICON + GAP);
-    const area = rect(end - width, top, width, CLIENT);
-    return { ...member, area, name, hasIcon: true, wire: down(end - ICON / 2, bottom(area)) };
-  };
-  const outside = plane.outside.filter(
+  {
+    cards,
+    trayTop,
+    isLow,
+  }: { readonly cards: readonly PlacedMember[]; readonly trayTop: number; readonly isLow: boolean },
+): PlacedMember[] {
+  const { wire, header, card } = heightsIn(sheet, isLow);
+  const ofCloud = plane.outside.filter(
     ({ id, mode }) => !isLow || roomAround(sheet.focus).isSteady || mode === 'down' || id === 'add',
   );
-  const hasOwnLine = second !== undefined || outside.length > 1;
-  if (you) {
-    const end = lane + ICON / 2;
-    members.push(client(you, end, trayTop - CLIENT - 2, end - frame.x - taken - (hasOwnLine ? 4 : 190)));
-  }
-  if (you && hasOwnLine) y = Math.min(y, trayTop - CLIENT - 2);
-  const manager = members.find(({ id }) => id === cloudController?.id);
-  const outer = rect(line.x, y - PART - 4, frame.width - 2 * PAD - (hasOwnLine ? 30 : 170), PART - 4);
-  for (const member of inLine(sheet, outside, outer, GAP)) {
-    const x = member.area.x + 40;
-    const isCloud = member.icon === 'cloud' && manager !== undefined;
-    members.push({ ...member, wire: isCloud ? [point(x, manager.area.y), point(x, bottom(outer))] : undefined });
-  }
-  y = Math.min(y, ...members.map(({ area }) => area.y));
-  for (const program of programs) {
-    y -= CLIENT + 2;
-    members.push(client(program, right(frame) - PAD + 8 - 8 * programs.indexOf(program) + 2, y, frame.width - 2 * PAD));
-  }
-  return { members, trayTop, bump };
+  const clients = [plane.balancer, plane.you].filter((member) => member !== undefined);
+  const lines = [ofCloud, clients, ...plane.programs.map((program) => [program])].filter((line) => line.length > 0);
+  const height = lines.length > 1 ? px(28) : Math.min(card, px(36));
+  const gap = px(SPACE[2]);
+  const pitch = height + px(SPACE[1]);
+  const widthOf = (line: readonly Member[]): number =>
+    line.reduce((sum, member) => sum + cardWidth(sheet, member, member.names[0] ?? '', height) + gap, -gap);
+  const beside = sheet.width - right(frame) - AISLE - FOR_USERS;
+  // An offer comes and goes, so it has no say in where the others stand.
+  const isBeside = lines.every((line) => widthOf(line.filter(({ mode }) => mode !== 'absent')) <= beside);
+  const lowest = frame.y - wire;
+  const top = Math.min(cards[0]?.area.y ?? lowest, lowest - height - pitch * (lines.length - 1));
+  const manager = cards.find(({ id }) => id === plane.cloudController?.id)?.area;
+
+  const wireOf = ({ icon, mode }: Member, area: Rect): Point[] | undefined => {
+    const from = point(isBeside ? area.x : right(area), centre(area).y);
+    const through = (x: number, to: Point): Point[] =>
+      to.y === from.y && isBeside ? [from, to] : [from, point(x, from.y), point(x, to.y), to];
+    if (mode === 'absent') return undefined;
+    if (icon !== 'cloud') return through(right(frame) + PAD, point(right(frame) - PAD, frame.y + header / 2));
+    const y = manager && clamp(from.y, manager.y + gap / 2, bottom(manager) - gap / 2);
+    return manager && through(right(frame) + gap / 2, point(right(manager), y ?? from.y)).reverse();
+  };
+
+  return lines.flatMap((line, i) => {
+    const room = isBeside
+      ? rect(right(frame) + AISLE, top + i * pitch, Math.max(beside, px(220)), height)
+      : rect(frame.x, trayTop - (i + 1) * pitch, frame.width - PAD, height);
+    // The first of a line is nearest to the aisle.
+    const placed = inLine(sheet, isBeside ? line : line.toReversed(), room, gap);
+    const shift = isBeside ? 0 : right(room) - Math.max(...placed.map(({ area }) => right(area)));
+    return placed.map((member) => {
+      const area = { ...member.area, x: member.area.x + shift };
+      return { ...member, area, wire: wireOf(member, area) };
+    });
+  });
 }

@@ -8,11 +8,22 @@ import { summaryOf } from '../../kit/summaries.ts';
 import type { Bar } from '../contents/bars.ts';
 import type { Chip } from '../contents/chips.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
-import { ownedKindOf } from '../contents/owners.ts';
 import { canHaveHeading, hasPods } from '../contents/rows.ts';
-import { BAR_PITCH, endOf, flow, GAP, LINE, type Placed, RECORD, RECORD_PITCH, STEPPER } from '../measures.ts';
+import {
+  BAR_PITCH,
+  endOf,
+  flow,
+  GAP,
+  LINE,
+  type Placed,
+  RECORD,
+  RECORD_PITCH,
+  STEPPER,
+  TABLE_LINE,
+} from '../measures.ts';
 import { placeRemarks } from './remarks.ts';
 import { chipSize, usualChips } from './shelf.ts';
+import type { RowTable } from './table.ts';
 
 export interface Side {
   readonly kind: 'plane' | 'gutter' | 'none';
@@ -40,6 +51,8 @@ export interface PlacedRow extends Omit<ShownRow, 'bars' | 'chips'> {
   /** Among many rows it is one line, and its pipes appear only when they matter. */
   readonly isThin: boolean;
   readonly heading?: Heading;
+  /** Its records in the API server. */
+  readonly table?: RowTable;
   readonly chips: readonly Placed<Chip>[];
   /** All of its chips, also those for which it has no room. */
   readonly related: readonly Chip[];
@@ -57,7 +70,7 @@ export interface Heading {
   readonly title: Rect;
   /** In a gutter, the status has a line of its own. */
   readonly status?: Rect;
-  /** The lines for its pods' records. Without them, only a pod that has no node has one, in the status' place. */
+  /** The lines for the records of pods that have no node. Without them, those stand in the status' place. */
   readonly records?: Rect;
   readonly stepper?: Rect;
 }
@@ -184,16 +197,17 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
 
   const { title, status } = placeTitle(contents, row, room, { inner, cells, hasHeading });
   const titleEnd = bottom(status ?? title);
-  const keepsRecordLine =
-    side.kind === 'plane' && hasHeading && hasPods(row) && chips.length > 0 && room.cells >= CELLS_FOR_RECORDS;
-  const sideEnd = titleEnd + chipsHeight + (keepsRecordLine ? RECORD_PITCH : 0) + BELOW_RECORDS;
+  // In the API server, layout/table.ts places the lines. Here they only get their room.
+  const keepsRecordLine = hasPods(row) && chips.length > 0 && room.cells >= CELLS_FOR_RECORDS;
+  const lines =
+    bars.filter(({ isThin }) => !isThin).length + Number(hasHeading) + chips.length + Number(keepsRecordLine);
+  const isTable = side.kind === 'plane' && hasHeading && hasPods(row);
+  const sideEnd = isTable ? y + lines * TABLE_LINE : titleEnd + chipsHeight + BELOW_RECORDS;
   const cellsEnd = bottom(cells) + (owned.length > 0 ? OWNED.lanes : 0);
   const end = isAbove ? cellsEnd : Math.max(cellsEnd, sideEnd);
 
   const freeLines = isAbove || form === 'thin' ? 0 : Math.floor((end - chipsHeight - titleEnd) / RECORD_PITCH);
-  // The chips follow the records closely, so above chips the records get one line, and their owners another.
-  const linesAboveChips = side.kind === 'plane' ? 1 + Number(ownedKindOf(row) !== undefined) : 0;
-  const recordsHeight = RECORD_PITCH * (chips.length > 0 ? Math.min(freeLines, linesAboveChips) : freeLines);
+  const recordsHeight = chips.length > 0 ? 0 : RECORD_PITCH * freeLines;
   const records = recordsHeight > 0 ? rect(inner.x, titleEnd, inner.width, recordsHeight) : undefined;
   const stepper = hasStepper(sheet, contents, row) ? endOfLine(status ?? title, STEPPER) : undefined;
   const left = isAbove ? span.x : side.x;

@@ -6,6 +6,7 @@ import type { Chip } from '../contents/chips.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import { endOf, flow, GAP, type Placed, RECORD, RECORD_PITCH, widthOf } from '../measures.ts';
 import { TEXT } from '../text.ts';
+import { MARGIN } from './members.ts';
 import type { Fit } from './rows.ts';
 
 export interface ShelfLayout {
@@ -19,6 +20,8 @@ export interface ShelfLayout {
   readonly isFixed: boolean;
   /** Its buttons leave no room beside them, so even while it is folded it has a line below them. */
   readonly hasOwnLine: boolean;
+  /** In a low room, the button alone gets no line, and stands at the foot of the API server. */
+  readonly isInFoot: boolean;
   /** The button that unfolds the system's pods. */
   readonly system?: Rect;
 }
@@ -32,7 +35,7 @@ const PAGER = 120;
 const LEAST_FOR_ONE_LINE = 400;
 
 export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 'status'>): Size => ({
-  width: widthOf(`${kind} `) + widthOf(name, true) + (status ? widthOf(status, true) + GAP : 0) + 22,
+  width: widthOf(`${kind} `) + widthOf(name, true) + (status ? widthOf(status, true) + GAP : 0) + 2 * MARGIN + 3,
   height: RECORD,
 });
 
@@ -48,7 +51,13 @@ export function usualChips({ parts }: Contents, { chips }: ShownRow): readonly C
   return chips.filter((chip) => chip.isBad || usual.includes(chip));
 }
 
-export function placeShelf(sheet: Sheet, contents: Contents, room: Rect, { isSnug }: Fit): ShelfLayout {
+export function placeShelf(
+  sheet: Sheet,
+  contents: Contents,
+  room: Rect,
+  { isSnug }: Fit,
+  canShareFoot: boolean,
+): ShelfLayout {
   const { shelf, system, parts, rows } = contents;
   const isFixed = isSnug || parts.has('all-objects');
   const isOpen = isFixed || sheet.choice('shelf') === 'open';
@@ -58,13 +67,19 @@ export function placeShelf(sheet: Sheet, contents: Contents, room: Rect, { isSnu
     room: { ...room, y: 0 },
     isOpen,
     isFixed,
+    isInFoot:
+      canShareFoot &&
+      system !== undefined &&
+      !isOpen &&
+      shelf.length === 0 &&
+      rows.every(({ chips }) => chips.length === 0),
     hasOwnLine: room.width < LEAST_FOR_ONE_LINE && shelf.length > 0,
     system: system && rect(right(room) - width, 0, width, RECORD),
   };
   const all = isFixed ? shelf : [...shelf, ...rows.flatMap(({ chips }) => chips)];
   const lines = isOpen || layout.hasOwnLine ? chipsOnShelf(layout, isOpen ? all : shelf) : [];
   const hasLine = system !== undefined || shelf.length > 0 || (isOpen && lines.length > 0);
-  return { ...layout, height: hasLine ? endOf(lines, RECORD) + RECORD_PITCH - RECORD : 0 };
+  return { ...layout, height: hasLine && !layout.isInFoot ? endOf(lines, RECORD) + RECORD_PITCH - RECORD : 0 };
 }
 
 /** The place of the button that folds and unfolds it. */
