@@ -40,8 +40,11 @@ export const inkOf = (colour: Colour): Colour =>
 /** A glyph on a tile of an app's colour. */
 export const deepOf = (colour: Colour): Colour => mix(colour, 22, ON_APP);
 
-/** A pipe to an app. */
-export const pipeOf = (colour: Colour): Colour => mix(inkOf(colour), 34, CANVAS);
+/** A bead or a pipe may also be red or blue, which are dark enough. */
+export const strongOf = (colour: Colour): Colour => (colour === BAD || colour === BRAND ? colour : inkOf(colour));
+
+/** A pipe to an app, or one that carries failing requests if the colour is red. */
+export const pipeOf = (colour: Colour): Colour => mix(strongOf(colour), 34, CANVAS);
 
 /** An app's colour for what belongs to an older revision. */
 export const pale = (colour: Colour): Colour => mix(colour, 22);

@@ -277,7 +277,7 @@ export interface Paint {
   readonly isDotted?: boolean;
   /** It says nothing, so a figure saves its bytes. */
   readonly isOrnament?: boolean;
-  /** A way of requests, which a picture gives walls. */
+  /** A way of requests. */
   readonly isPipe?: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { keyOf } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { CANVAS, ON_APP, SOFT } from '../colours.ts';
+import { CANVAS, SOFT, SURFACE } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';
 import { type Action, type Box, cellAt, type Mark, type Scene, type Tiles, type View } from '../scene.ts';
@@ -10,7 +10,6 @@ import { button } from './controls.ts';
 import { cropOf } from './crop.ts';
 import { GLYPHS } from './glyphs.ts';
 import { around, boundsOf, box, disc, glyph, placed } from './marks.ts';
-import { addRelief } from './relief.ts';
 import { withApps } from './shared-prefix.ts';
 import { NARROW, type Picture, Sheet, WIDE } from './sheet.ts';
 import { exists, sayMissing } from './subjects.ts';
@@ -66,7 +65,6 @@ export const pictureView =
         own,
       ),
     );
-    if (!picture.isFlat) addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);
     const crop = fit && !own && sheet.lack === undefined ? cropOf(sheet, focus.memory?.crop) : undefined;
     const inner = isShared && !isNarrow && !own ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
@@ -181,7 +179,7 @@ export function drawBeads(sheet: Sheet): void {
   const marks = sheet.beads.flatMap(({ sentAt, points, radius, colour }) => {
     const way = pathOf(points);
     const share = (sheet.state.now - sentAt) / beadMs(way.length / radius);
-    return share > 0 && share < 1 ? disc(pointAt(way, share), radius, { fill: colour, stroke: ON_APP }) : [];
+    return share > 0 && share < 1 ? disc(pointAt(way, share), radius, { fill: colour, stroke: SURFACE }) : [];
   });
   sheet.lines('beads', marks.slice(0, MOST_BEADS));
 }

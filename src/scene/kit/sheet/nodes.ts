@@ -1,20 +1,23 @@
 /** A node is a grey tray on a dark bar. */
+
 import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
-import { BAD_SURFACE, mix, OUTLINE } from '../colours.ts';
+import { BAD_LINE, BAD_SURFACE, LINE, mix } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
-import { bottom, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
-import type { Colour } from '../scene.ts';
+import { bottom, type Point, point, type Rect, rect, right } from '../geometry.ts';
+import { RADIUS } from '../scales.ts';
+import type { Colour, Paint } from '../scene.ts';
 import { isFar } from '../staging.ts';
 import { nodeLabel, nodeStatus } from '../status.ts';
 import { doing, switchPower } from './acts.ts';
-import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SHADOW, TRAY } from './colours.ts';
+import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, TRAY } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
-import { boundsOf, box, type Drawing, disc, glyph, ornament } from './marks.ts';
+import { box, type Drawing, disc, glyph } from './marks.ts';
 import { reworded } from './own-words.ts';
 import type { BoxOptions, Sheet } from './sheet.ts';
 import { TEXT } from './text.ts';
 import { named, SMALL, text, typeSize, withType } from './type.ts';
+import { px } from './units.ts';
 
 export const BAR_HEIGHT = 46;
 export const PLUG_WIDTH = 42;
@@ -72,8 +75,27 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
   return [widestName(sheet, name, 20, shown) <= roomAfter(TEXT.node) ? TEXT.node : '', shown(name)];
 }
 
+const CORNER = px(RADIUS.xl - 2);
+
+/** A machine, without the plate at its foot. */
+export const trayShape = (area: Rect, isOff = false, edge: Paint = {}): Drawing =>
+  box(area, {
+    radius: CORNER,
+    fill: isOff ? BAD_SURFACE : TRAY,
+    stroke: isOff ? BAD_LINE : LINE,
+    strokeWidth: px(1),
+    isSmooth: true,
+    ...edge,
+  });
+
+/** At the foot of a tray, only its lower corners are round. */
+export const plateGround = (area: Rect, fill: Colour, isAtFoot = true): Drawing => [
+  box(area, { radius: CORNER, fill, isSmooth: true }),
+  isAtFoot && box({ ...area, height: area.height / 2 }, { radius: 0, fill, isSmooth: true }),
+];
+
 /** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
-export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Drawing {
+export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0, isAtFoot = false): Drawing {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;
   const y = area.y + area.height / 2;
@@ -103,15 +125,12 @@ export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Draw
         colour: ON_NODE_BAR,
         kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR,
       });
-  const vents = [0, 1, 2, 3, 4].map((i) => rect(right(area) - spare - 22 - 10 * i, y - 10, 4, 20));
-  const hasVents = isOn && spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
   return [
-    box(area, { fill: isOn && !isWrong ? NODE_BAR : DEAD_BAR }),
+    plateGround(area, isOn && !isWrong ? NODE_BAR : DEAD_BAR, isAtFoot),
     hasLamp &&
       (isOn && state.object<Node>(`Node//${name}`)?.spec?.unschedulable
         ? glyph(point(area.x + 21, y), GLYPHS.ban, 24, LAMP_WRONG)
         : disc(point(area.x + 21, y), 6.5, { fill: isOn ? litLamp : NODE_BAR })),
-    hasVents && ornament(vents.map((vent) => box(vent, { fill: mix(ON_NODE_BAR, 22, NODE_BAR) }))),
     title,
   ];
 }
@@ -128,11 +147,9 @@ export function addNode(
   sheet.backdrop(
     `node/${name}`,
     [
-      ornament(box({ ...bar, y: bar.y + 4 }, { fill: SHADOW })),
-      ornament(box(inset(area, -1.5), { radius: 19, fill: OUTLINE })),
-      box(area, { radius: 18, fill: isOn ? TRAY : BAD_SURFACE }),
-      nodeBar(sheet, name, bar, isOn ? spare : PLUG_WIDTH),
-      outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
+      trayShape(area, !isOn),
+      nodeBar(sheet, name, bar, isOn ? spare : PLUG_WIDTH, true),
+      outline !== undefined && box(area, { radius: CORNER, stroke: outline, strokeWidth: 3.5 }),
     ],
     { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },
   );
@@ -141,14 +158,14 @@ export function addNode(
 }
 
 export const plugShape = (at: Point, isOn: boolean): Drawing => [
-  disc(at, 17, { fill: ON_NODE_BAR }),
-  glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : DEAD_BAR),
+  disc(at, 18, { fill: mix(ON_NODE_BAR, 18, isOn ? NODE_BAR : DEAD_BAR) }),
+  glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, ON_NODE_BAR),
 ];
 
 /** At the right end of a node's bar. */
 export function addNodePlug(sheet: Sheet, name: string, bar: Rect, options: BoxOptions = {}): void {
   const isOn = sheet.state.machine(name)?.powered !== false;
-  const at = point(right(bar) - 23, bar.y + bar.height / 2);
+  const at = point(right(bar) - 25, bar.y + bar.height / 2);
   const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
   const control = sheet.canAct && { label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') };
   sheet.add(`plug/${name}`, plugShape(at, isOn), { layer: 'control', ...control, ...options });

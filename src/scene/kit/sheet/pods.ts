@@ -1,4 +1,5 @@
 /** A pod is a tile in its app's colour, with its app's icon. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
@@ -6,23 +7,23 @@ import { type App, glyphOf } from '../apps.ts';
 import {
   BAD,
   BAD_SURFACE,
+  deepOf,
   FAINT,
   INK,
-  ON_APP,
+  inkOf,
   OUTLINE,
   SOFT,
   SURFACE,
   SYSTEM_COLOUR,
-  TRACK,
   WARN,
 } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
 import { centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { podLabel } from '../status.ts';
-import { GLOSS, SHADOW, washed } from './colours.ts';
+import { TRAY, washed } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
-import { around, box, type Drawing, glyph, ornament, path, shifted } from './marks.ts';
+import { around, box, type Drawing, glyph, shifted } from './marks.ts';
 import { badge, cross, tick } from './shapes.ts';
 import type { BoxOptions, Sheet } from './sheet.ts';
 import { TEXT } from './text.ts';
@@ -73,36 +74,32 @@ export function tileStateOf({ apps, state }: Pick<Sheet, 'apps' | 'state'>, pod:
 const FILLED: Readonly<Partial<Record<TileState, number>>> = { ready: 1, starting: 0.5 };
 
 const INKS: Readonly<Partial<Record<TileState, Colour>>> = { gone: FAINT, pending: SOFT, failing: BAD };
-const GROUNDS: typeof INKS = { gone: TRACK, pending: SURFACE, failing: BAD_SURFACE };
+const GROUNDS: typeof INKS = { gone: TRAY, pending: SURFACE, failing: BAD_SURFACE };
+const OUTLINES: typeof INKS = { gone: OUTLINE, failing: BAD };
 
-/** Every state has the same rectangles, so that the stage can fill one up. */
+/** A flat tile, outlined in a darker shade of its own hue. Every state has the same rectangles, so that the stage can fill one up. */
 export function tileBody(at: Point, size: number, state: TileState, colour: Colour): Drawing {
   const area = around(at, size);
-  const radius = size * 0.26;
+  const radius = size * 0.27;
   const ground = GROUNDS[state] ?? washed(colour);
   const filled = FILLED[state] ?? 0;
-  const isSolid = state !== 'gone' && state !== 'pending';
-  const to = (x: number, y: number): string => `${area.x + x * size} ${area.y + y * size}`;
-  const belly = `M${to(0, 0.68)} C${to(0.02, 0.86)} ${to(0.12, 0.91)} ${to(0.28, 0.91)} L${to(0.72, 0.91)} C${to(0.88, 0.91)} ${to(0.98, 0.86)} ${to(1, 0.68)} C${to(1, 0.92)} ${to(0.88, 1)} ${to(0.72, 1)} L${to(0.28, 1)} C${to(0.12, 1)} ${to(0, 0.92)} ${to(0, 0.68)} Z`;
-  const shine = `M${to(0.07, 0.28)} C${to(0.07, 0.15)} ${to(0.15, 0.07)} ${to(0.28, 0.07)}`;
+  const stroke = OUTLINES[state] ?? inkOf(colour);
+  const isDashed = state === 'pending' || state === 'starting';
   return [
-    ornament(box({ ...area, y: area.y + Math.min(8, size * 0.06) }, { radius, fill: isSolid ? SHADOW : undefined })),
     box(area, { radius, fill: filled > 0 ? colour : ground }),
     { type: 'rect', ...rect(area.x, area.y, size, size * (1 - filled)), radius, fill: ground, isSmooth: true },
-    filled === 1 &&
-      ornament([path(belly, { fill: SHADOW }), path(shine, { stroke: GLOSS, strokeWidth: Math.min(7, size / 22) })]),
-    box(area, { radius, stroke: state === 'gone' ? OUTLINE : (INKS[state] ?? ON_APP), isDashed: state === 'pending' }),
+    box(area, { radius, stroke, strokeWidth: size < 40 ? 1.5 : 2, isDashed }),
   ];
 }
 
 export function tile(at: Point, size: number, { state, colour, glyph: sign, word, keepsGlyph }: Tile): Drawing {
-  const ink = INKS[state] ?? ON_APP;
+  const ink = INKS[state] ?? deepOf(colour);
   const corner = shifted(at, size * 0.42, -size * 0.42);
-  const badgeRadius = Math.min(16, Math.max(10, size * 0.2));
+  const badgeRadius = Math.min(14, Math.max(10, size * 0.18));
   return [
     tileBody(at, size, state, colour),
     word === undefined
-      ? glyph(at, sign, size * 0.5, ink)
+      ? glyph(at, sign, size * 0.5, ink, size > 60 ? 1.7 : 2)
       : [
           keepsGlyph && glyph(shifted(at, 0, -size * 0.19), sign, size * 0.38, ink),
           text(shifted(at, 0, keepsGlyph ? size * 0.2 : 0), word, {

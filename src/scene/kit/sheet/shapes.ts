@@ -1,4 +1,5 @@
 /** The things that several pictures draw. Each looks the same, and means the same, in all of them. */
+
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { AroundName } from '../../../words/around-name.ts';
 import {
@@ -12,6 +13,7 @@ import {
   ON_APP,
   ON_BRAND,
   OUTLINE,
+  pipeOf,
   SOFT,
   SURFACE,
   SYSTEM_COLOUR,
@@ -19,7 +21,7 @@ import {
 } from '../colours.ts';
 import { centre, inset, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour, Paint } from '../scene.ts';
-import { GOOD_SURFACE, pipeColour, SHADOW, WARN_SURFACE } from './colours.ts';
+import { GOOD_SURFACE, WARN_SURFACE } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
 import {
   around,
@@ -78,9 +80,12 @@ export function pill(at: Point, words: string, { tone = 'plain', paint, width, .
   ];
 }
 
+/** Of the room that a picture keeps for a pipe. */
+const PIPE_SHARE = 0.7;
+
 /** A way that requests take now. With `BAD` as its colour they fail at its end. */
 export const pipe = (points: readonly Point[], colour: Colour, width = 16): Drawing =>
-  line(points, { stroke: pipeColour(colour), strokeWidth: width, radius: 26, isPipe: true });
+  line(points, { stroke: pipeOf(colour), strokeWidth: PIPE_SHARE * width, radius: 26, isPipe: true });
 
 /** A way that requests do not take. */
 export const thinLine = (points: readonly Point[]): Drawing => line(points, { stroke: OUTLINE, radius: 26 });
@@ -123,8 +128,7 @@ export function part(area: Rect, name: string, { job, mode = 'idle', size = BODY
   const words = job === undefined ? text(at, name, style) : captioned(at, name, job, style);
   return [
     box(inset(area, mode === 'acting' ? -6 : 0), { radius: 20, fill: mix(BRAND, 25, 'transparent') }),
-    mode !== 'absent' && ornament(box({ ...area, y: area.y + 4 }, { fill: SHADOW })),
-    box(area, { radius: 14, ...paint }),
+    box(area, { radius: 14, strokeWidth: 1.5, ...paint }),
     mode === 'acting' || mode === 'down' ? words.map((mark) => ({ ...mark, colour: ink })) : words,
   ];
 }
@@ -182,7 +186,7 @@ const SHIRT = '#5fcf8f';
 /** Somebody who uses an app or the cluster: 44 wide and 62 high around the point, at scale 1. */
 export function person(at: Point, isSad = false, scale = 1, which = 0): Drawing {
   const { skin, hair, style } = REGULARS[which % REGULARS.length] ?? REGULARS[0];
-  const outline = { stroke: ON_APP, strokeWidth: 2 };
+  const outline = { stroke: ON_APP, strokeWidth: 1.8 };
   return marksOf([
     path('M-21 44 Q-21 17 0 17 Q21 17 21 44 Z', { ...outline, fill: isSad ? BAD : SHIRT }),
     disc(point(0, 0), 18, { ...outline, fill: skin }),

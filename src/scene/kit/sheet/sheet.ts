@@ -3,6 +3,7 @@ import type { Speed } from '../../../model/protocol/playback.ts';
 import { isNamed } from '../../../model/shown-parts.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Apps } from '../apps.ts';
+import { strongOf } from '../colours.ts';
 import type { Focus } from '../focus.ts';
 import type { Point, Rect, Size } from '../geometry.ts';
 import { Questions } from '../questions.ts';
@@ -19,8 +20,6 @@ export interface Picture {
   draw(sheet: Sheet): void;
   /** The size of its sheet, if that follows the shape of the room. */
   sizeIn?(room: Size, sheet: Sheet): Size;
-  /** Its things cast no shadows. */
-  readonly isFlat?: boolean;
   /** Comes first, and says whether it has drawn the end of a subject that no longer exists. */
   drawGone?(sheet: Sheet): boolean;
   /** The speed at which its idea can be watched. */
@@ -173,7 +172,7 @@ export class Sheet implements Size {
     points: readonly Point[],
     colour: Colour,
   ): void {
-    this.beads.push({ id: String(id), sentAt, points, colour, radius: 9 });
+    this.beads.push({ id: String(id), sentAt, points, colour: strongOf(colour), radius: 9 });
   }
 
   /** The picture's sentence, which is also its spoken description: what is happening, and why. */

@@ -2,7 +2,7 @@
 
 import { PENDING_BALANCER } from '../../../model/architecture.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, ON_APP, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, ON_APP, pipeOf, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { customers } from '../../kit/sheet/customers.ts';
 import { box, faded, icon, line, shifted } from '../../kit/sheet/marks.ts';
@@ -16,7 +16,7 @@ import type { ShownRow } from '../contents/index.ts';
 import { modeOn, ruleOn } from '../contents/node-rules.ts';
 import { hasDrop } from '../drawing/pipes.ts';
 import { ruleLabel, rulePaint, targetsShape } from '../drawing/rules.ts';
-import { FAILING_PIPE, pipeOf } from '../drawing/shapes.ts';
+import { FAILING_PIPE } from '../drawing/shapes.ts';
 import { type MapSheet, noteText } from '../drawing/shared.ts';
 import { usersLabel, usersNotes } from '../drawing/users.ts';
 import { fitting, LINE, PIPE, RECORD, widthOf } from '../measures.ts';

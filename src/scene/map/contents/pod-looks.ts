@@ -6,13 +6,14 @@ import { groupBy } from '../../../model/lists.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { BAD, mix, SOFT, WARN } from '../../kit/colours.ts';
+import { BAD, SOFT, WARN } from '../../kit/colours.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { shortPodName, type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Parts } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { AppVersions } from './app-versions.ts';
 import { isOff } from './columns.ts';
 import { isStoppedComponent } from './components.ts';
 import { unreportedCrashes } from './crashes.ts';
@@ -27,7 +28,7 @@ export interface ShownPod {
   /** A pod without one is only a record. */
   readonly node: string | undefined;
   readonly tile: Tile;
-  /** Its revision, during a rollout. */
+  /** Its version, during a rollout and after one. */
   readonly tag?: string;
   /** Any state but ready. */
   readonly word?: string;
@@ -50,8 +51,6 @@ export const NOT_YET = '9999-01-01T00:00:00Z';
 
 export const isTarget = ({ metadata }: Pod): boolean => metadata.creationTimestamp === NOT_YET;
 
-const OLD_SHADE = '#ffffff';
-
 export function shownPods(
   sheet: Sheet,
   { parts, unplaced = [] }: Wanted,
@@ -63,6 +62,7 @@ export function shownPods(
   const ownerOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid ?? pod.metadata.uid;
   const waiting = groupBy(hasCauses ? row.pods.filter(isWaiting) : [], ownerOf);
   const reasons = new Map([...waiting].map(([owner, [first]]) => [owner, whyWaiting(sheet, first)]));
+  const versions = new AppVersions(sheet);
   const hasCrashed = unreportedCrashes(sheet);
   const whyDown = (pod: Pod): string | undefined => {
     if (isStoppedComponent(sheet.state, pod)) return SHARED.notRunning;
@@ -85,14 +85,13 @@ export function shownPods(
       tile = { ...tile, state: 'starting' };
       look = { word: TEXT.pod.loading, tone: BAD };
     } else if (failure !== undefined && hasCauses && look.tone !== BAD) look = { word: failure, tone: BAD };
-    const revision = sheet.apps.revisionOf(pod);
-    const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
+    const version = versions.ofPod(pod);
     return {
       key,
       pod,
       node,
-      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(20, 60 - 20 * age), OLD_SHADE) },
-      tag: (parts.has('versions') ? imageTagOf(pod) : undefined) ?? revision?.tag,
+      tile: { ...tile, colour: version.colour },
+      tag: (parts.has('versions') ? imageTagOf(pod) : undefined) ?? version.tag,
       ...look,
       isFailing: failure !== undefined,
       wait: row.folded ? undefined : waits.ofPod(pod),

@@ -1,19 +1,18 @@
 /** The programs at the foot of each node. */
 
 import { viewOf } from '../../../model/views/components.ts';
-import { BAD, BRAND, INK } from '../../kit/colours.ts';
+import { BRAND } from '../../kit/colours.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import { centre, point, type Rect, right } from '../../kit/geometry.ts';
-import { icon, shifted } from '../../kit/sheet/marks.ts';
+import { badge, type CardMode, card, inkOn } from '../../kit/sheet/component-card.ts';
 import { text } from '../../kit/sheet/type.ts';
-import { roomAround } from '../../kit/staging.ts';
+import { FINE } from '../../kit/sheet/units.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
-import { agentRow, type PlacedAgent } from '../layout/agents.ts';
+import { agentName, agentRow, type PlacedAgent } from '../layout/agents.ts';
 import type { PlacedColumn } from '../layout/index.ts';
-import { PART, widthOf } from '../measures.ts';
-import { SHARED, TEXT } from '../text.ts';
-import { type PartMode, partShape } from './shapes.ts';
+import { widthOf } from '../measures.ts';
+import { SHARED } from '../text.ts';
 import type { MapDrawing, MapSheet } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
@@ -23,10 +22,6 @@ const ICONS: Readonly<Record<string, IconName>> = {
   containerd: 'containerd',
   cni: 'cni',
 };
-
-/** From one line of a broken name to the next. */
-const PITCH = 18.2;
-const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
 
 export function addAgents(map: MapDrawing): void {
   for (const column of map.layout.columns)
@@ -43,19 +38,15 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] 
     const hasSwitch = id !== 'cni' && sheet.isAskedFor(`switch/${address}`);
     const isSelected = selection?.type === 'component' && selection.address === address;
     const isSubject = hasSwitch || isSelected || ['acting', 'down'].includes(agentMode(map, id, node));
-    return { id, name: NAMES[id] ?? id, isSubject, hasSwitch };
+    return { id, name: agentName(id), isSubject, hasSwitch };
   });
-  return agentRow(
-    agents,
-    { ...area, y: layout.agents.y + layout.agents.rowY, height: PART },
-    roomAround(sheet.focus).isSteady === true,
-  );
+  return agentRow(agents, layout.agents, area);
 }
 
 export const agentAreas = (map: MapDrawing, column: PlacedColumn): Map<string, Rect> =>
   new Map(agentsOn(map, column).map(({ id, area }) => [id, area]));
 
-export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent: string, node: string): PartMode {
+export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent: string, node: string): CardMode {
   if (isOff(state, node) || isBooting(state, node)) return 'dark';
   // The network plugin is no daemon. It is out of action while it lacks its configuration.
   const lacksNetwork = viewOf(state.component(`containerd@${node}`), 'containerd')?.network === 'not ready';
@@ -63,27 +54,27 @@ export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent
   return contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
 }
 
-function addAgent(map: MapDrawing, { id: agent, area, lines, caption, ...own }: PlacedAgent, node: string): void {
-  const { sheet, drawn } = map;
+function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
+  const { sheet, drawn, layout } = map;
+  const { id: agent, area, sign, title, caption } = placed;
   const address = `${agent}@${node}`;
   const mode = agentMode(map, agent, node);
-  const { ground, ink } = partShape(area, mode);
   const term = agent === 'cni' ? 'CNI' : agent;
   const name = SHARED.on(term, node);
-  const plate = agent === 'cni' ? area : addSwitch(sheet, { id: address, name, address }, area);
-  const style = { width: plate.width, colour: ink, isName: true };
-  const title =
-    lines.length === 0
-      ? icon(centre(plate), ICONS[agent] as IconName, Math.min(22, plate.width - 4, plate.height - 6), ink)
-      : lines.map((line, i) => text(shifted(centre(plate), 0, (i - (lines.length - 1) / 2) * PITCH), line, style));
-  if (caption) {
-    const colour = mode === 'down' ? BAD : mode === 'acting' ? BRAND : INK;
-    sheet.add(`name/${address}`, text(caption, own.name, { width: widthOf(own.name), colour }), { layer: 'control' });
-  }
+  if (agent !== 'cni') addSwitch(sheet, { id: address, name, address }, placed.head);
+  const hasCard = layout.agents.form === 'tall' || layout.agents.form === 'flat';
+  const colour = mode === 'acting' && !hasCard ? BRAND : inkOn(mode);
+  const style = { width: widthOf(placed.name, true, FINE), size: FINE, isBold: true, colour };
+  const drawing = [
+    hasCard && card(area, mode),
+    sign && badge(centre(sign), ICONS[agent] as IconName, sign.width, mode),
+    title && text(title, placed.name, style),
+  ];
+  if (caption) sheet.add(`name/${address}`, text(caption, placed.name, style), { layer: 'control' });
   if (mode === 'down') drawn.red.add(address);
   drawn.spots.set(address, point(right(area) - 4, area.y - 3));
   const runs = mode !== 'down' && sheet.state.machine(node)?.running.includes(agent);
-  sheet.add(address, [ground, title], {
+  sheet.add(address, drawing, {
     area,
     term,
     glides: true,

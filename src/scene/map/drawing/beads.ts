@@ -3,7 +3,7 @@
 import type { Lease } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { virtualTime } from '../../kit/api-time.ts';
-import { BAD, BRAND } from '../../kit/colours.ts';
+import { BAD, BRAND, strongOf } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import { isRecorded } from '../../kit/staging.ts';
 import { firstNodeOf } from '../contents/failures.ts';
@@ -26,7 +26,7 @@ export function addBeads(map: MapDrawing, ways: readonly WayIn[], calls: CallTra
     const points = isCall ? callTrack(map, request, calls) : usersTrack(map, request, ways);
     if (points === undefined || (isCall ? counts.calls++ >= MOST_CALLS : counts.requests++ >= MOST_REQUESTS)) continue;
     const colour = request.end === 'answered' ? (map.places.get(request.pod ?? '')?.row.colour ?? BRAND) : BAD;
-    sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points, colour, radius: 8 });
+    sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points, colour: strongOf(colour), radius: 8 });
   }
   if (sheet.focus.isLive && !isRecorded(sheet.focus)) addHeartbeats(map);
 }

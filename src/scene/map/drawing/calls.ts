@@ -4,7 +4,7 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isGood } from '../../../model/traffic/served.ts';
 import { listed } from '../../../words/lists.ts';
-import { BAD, GOOD, SOFT } from '../../kit/colours.ts';
+import { BAD, GOOD, pipeOf, SOFT } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import { arrow, line } from '../../kit/sheet/marks.ts';
 import { roomAround } from '../../kit/staging.ts';
@@ -15,7 +15,7 @@ import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import { showsStatus } from '../parts.ts';
 import { TEXT } from '../text.ts';
 import { isDrawn } from './pipes.ts';
-import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
+import { FAILING_PIPE, hueIn } from './shapes.ts';
 import { type MapDrawing, noteText } from './shared.ts';
 
 /** The rest of a call's way from the height of its pod on, by the ids of the calling row, its column and the Service. */

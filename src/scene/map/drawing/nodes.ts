@@ -1,12 +1,14 @@
 /** The columns: each is a tray for its pods, on a plate with its name and its plug. */
 
-import { BAD, BAD_SURFACE, BRAND, mix, SOFT } from '../../kit/colours.ts';
+import { BAD, BRAND, mix, SOFT } from '../../kit/colours.ts';
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { DEAD_BAR, FOLDED_BAR, NODE_BAR, ON_NODE_BAR, TRAY } from '../../kit/sheet/colours.ts';
+import { SPACE, TYPE } from '../../kit/scales.ts';
+import { DEAD_BAR, FOLDED_BAR, NODE_BAR, ON_NODE_BAR } from '../../kit/sheet/colours.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
-import { addNodePlug, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import { addNodePlug, PLUG_WIDTH, plateGround, trayShape } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
-import { named, text } from '../../kit/sheet/type.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { isOff } from '../contents/columns.ts';
 import { shortNodeName } from '../contents/node-names.ts';
 import { columnLabel, nodeNotesOf } from '../contents/node-notes.ts';
@@ -19,7 +21,7 @@ import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth, selecting } from './shared.ts';
 
 const ON_PLATE_SOFT = '#c4cdd8';
-const INDENT = 16;
+const INDENT = px(SPACE[4]);
 
 export function addNodes(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
@@ -35,8 +37,7 @@ export function addNodes(map: MapDrawing): void {
     const isDead = column.nodes.every((node) => isOff(sheet.state, node));
     const isApart = !isDead && parts.has('causes') && column.node !== undefined && isCutOff(sheet.state, column.node);
     const edge = isApart ? { stroke: BAD, strokeWidth: 2, isDashed: true } : {};
-    const tray = box(column.area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY, isSmooth: true, ...edge });
-    sheet.backdrop(`tray/${column.id}`, tray, { glides: true });
+    sheet.backdrop(`tray/${column.id}`, trayShape(column.area, isDead, edge), { glides: true });
     if (contents.tiling && column.node === undefined) continue;
     if (column.plate.height === 0) {
       const words = text(centre(column.area), TEXT.node.noPods, { width: column.area.width, colour: SOFT });
@@ -58,7 +59,7 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const names = layout.columns.flatMap((one) => one.node ?? []);
   // All plates say the same, whichever of them has lost its power.
   const keepsRoom = hasPlug || names.some((name) => sheet.offers(`plug/${name}`) || isOff(state, name));
-  const width = plate.width - INDENT - (keepsRoom ? PLUG_WIDTH + 4 : GAP);
+  const width = plate.width - INDENT - (keepsRoom ? PLUG_WIDTH + 4 : px(SPACE[2]));
   const fits = (form: (name: string) => string, kind: string): boolean =>
     names.every((name) => widthOf(`${kind} `) + widthOf(form(name), true) + 12 <= width);
   const isWhole = sheet.choice('names') === undefined && fits((name) => name, '');
@@ -99,18 +100,14 @@ interface PlateStyle {
 
 export function plateShape(area: Rect, [kind, name]: readonly [string, string], style: PlateStyle): Drawing {
   const { isDead, width, fill = NODE_BAR, says } = style;
-  const at = point(area.x + (area.width < 170 ? 10 : INDENT), centre(area).y);
+  const at = point(area.x + (area.width < 260 ? px(SPACE[2]) : INDENT), centre(area).y);
   const room = width + area.x + INDENT - at.x;
-  const size = widthOf(`${kind} `) + widthOf(name, true) < 0.88 * room ? 21 : 19;
+  const size = widthOf(`${kind} `) + widthOf(name, true) < 0.88 * room ? px(TYPE.m) : SMALL;
   const options = { width: room, size, align: 'start', colour: ON_NODE_BAR } as const;
   const title = named(at, kind, name, { ...options, kindColour: isDead ? ON_NODE_BAR : ON_PLATE_SOFT });
   const x = right(boundsOf(title)) + 7;
-  const hasRoom = says !== undefined && x + (widthOf(says) * size) / 19 <= at.x + room;
-  return [
-    box(area, { radius: 15, fill: isDead ? DEAD_BAR : fill, isSmooth: true }),
-    title,
-    hasRoom && text(point(x, at.y), says, options),
-  ];
+  const hasRoom = says !== undefined && x + (widthOf(says) * size) / SMALL <= at.x + room;
+  return [plateGround(area, isDead ? DEAD_BAR : fill), title, hasRoom && text(point(x, at.y), says, options)];
 }
 
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */

@@ -1,7 +1,7 @@
 /** A Service is a pipe through all nodes, with its sign on it and a drop to each ready endpoint. */
 
 import { countEndpoints } from '../../../model/traffic/requests.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, mix, ON_APP, SOFT } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, mix, ON_APP, pipeOf, SOFT } from '../../kit/colours.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { around, box, line, ornament } from '../../kit/sheet/marks.ts';
@@ -16,7 +16,7 @@ import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { columnForSign, hasTabs } from './row-controls.ts';
-import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
+import { FAILING_PIPE, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
 

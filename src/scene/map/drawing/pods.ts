@@ -1,7 +1,7 @@
 /** The pods on their nodes. */
 
 import { keyIn } from '../../../model/objects/keys.ts';
-import { BAD, BAD_SURFACE, BRAND, FAINT, INK, mix, ON_APP, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, deepOf, FAINT, INK, inkOf, mix, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
 import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { doing, remove } from '../../kit/sheet/acts.ts';
@@ -113,14 +113,16 @@ function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: b
 
 function countShape(area: Rect, { state, colour }: Tile, count: number): Drawing {
   const paints = {
-    ready: { fill: colour, stroke: ON_APP },
+    ready: { fill: colour, stroke: inkOf(colour) },
     failing: { fill: BAD_SURFACE, stroke: BAD },
     gone: { fill: TRACK, stroke: FAINT },
     done: { fill: TRACK, stroke: FAINT },
   };
   const paint =
-    state in paints ? paints[state as keyof typeof paints] : { fill: washed(colour), stroke: ON_APP, isDashed: true };
-  const ink = state === 'failing' ? BAD : paint.fill === TRACK ? SOFT : ON_APP;
+    state in paints
+      ? paints[state as keyof typeof paints]
+      : { fill: washed(colour), stroke: inkOf(colour), isDashed: true };
+  const ink = state === 'failing' ? BAD : paint.fill === TRACK ? SOFT : deepOf(colour);
   return [
     box(area, { radius: 11, strokeWidth: 2, ...paint }),
     text(centre(area), String(count), { width: area.width, isBold: true, colour: ink }),

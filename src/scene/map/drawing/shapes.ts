@@ -4,16 +4,15 @@ import {
   BAD,
   BAD_SURFACE,
   BRAND,
-  CANVAS,
   FAINT,
   INK,
+  inkOf,
   mix,
-  ON_APP,
   ON_BRAND,
   OUTLINE,
+  pipeOf,
   SOFT,
   SURFACE,
-  SYSTEM_COLOUR,
 } from '../../kit/colours.ts';
 import { inset, type Point, point, type Rect } from '../../kit/geometry.ts';
 import type { Colour, Paint } from '../../kit/scene.ts';
@@ -23,12 +22,11 @@ import { text } from '../../kit/sheet/type.ts';
 
 export const AMBER = '#f0a92b';
 
-/** What the sentence does not name loses most of its hue, and none of its weight. */
+/** What the sentence does not name gets lighter, and keeps its hue. */
 export const hueIn = ({ stepsBack }: { readonly stepsBack: boolean }, colour: Colour): Colour =>
-  stepsBack ? mix(colour, 38, SYSTEM_COLOUR) : colour;
+  stepsBack ? mix(colour, 55, 'light-dark(#ffffff, #5a6575)') : colour;
 
-export const pipeOf = (colour: Colour): Colour => mix(colour, 68, CANVAS);
-export const FAILING_PIPE = mix(BAD, 48, CANVAS);
+export const FAILING_PIPE = pipeOf(BAD);
 
 /** A ring fills in so many steps, so that it is not drawn again at every frame. */
 const RING_STEPS = 24;
@@ -57,7 +55,7 @@ export const numberBadge = (at: Point, number: number, isNow: boolean): Drawing 
 
 /** A pod as a Service or a rule knows it. */
 export const endpointDot = (at: Point, paint: Paint): Drawing =>
-  disc(at, 6, { stroke: ON_APP, strokeWidth: 1.2, ...paint });
+  disc(at, 6, { stroke: paint.fill ? inkOf(paint.fill) : OUTLINE, strokeWidth: 1.5, ...paint });
 
 /** `dark` is on a machine that is off or still booting, and `absent` is not installed. */
 export type PartMode = 'idle' | 'acting' | 'down' | 'dark' | 'absent';

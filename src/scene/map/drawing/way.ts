@@ -1,6 +1,6 @@
 /** The users' pipe, from them to the node at which they enter, and there to their Service. */
 
-import { BRAND } from '../../kit/colours.ts';
+import { BRAND, pipeOf } from '../../kit/colours.ts';
 import { type Point, point, right } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
@@ -8,7 +8,7 @@ import { isOff } from '../contents/columns.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import type { Landing } from '../layout/top.ts';
 import { PIPE } from '../measures.ts';
-import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
+import { FAILING_PIPE, hueIn } from './shapes.ts';
 import type { MapDrawing } from './shared.ts';
 
 export interface WayIn {

@@ -1,8 +1,17 @@
-/** A node's agents stand in one row above its name plate, on every page. In a narrow node the row gets tighter. */
+/** A node's agents stand in one row above its name plate, on every page. Their form follows only the node's room. */
 
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { reworded } from '../../kit/sheet/own-words.ts';
-import { PART, SWITCH, widthOf } from '../measures.ts';
+import { SPACE } from '../../kit/scales.ts';
+import { around } from '../../kit/sheet/marks.ts';
+import { FINE, px } from '../../kit/sheet/units.ts';
+import { SWITCH, widthOf } from '../measures.ts';
+import { TEXT } from '../text.ts';
+
+/**
+ * A `tall` card has its name below its icon, and a `flat` one beside it, or no icon. Without room for cards, `bare`
+ * icons have their names below them, and of mere `icons` only those that matter have.
+ */
+type Form = 'tall' | 'flat' | 'bare' | 'icons';
 
 export interface AgentsLayout {
   readonly y: number;
@@ -10,6 +19,7 @@ export interface AgentsLayout {
   /** Counted from `y`: the line that leads to the API server, and the top of the row below it. */
   readonly busY: number;
   readonly rowY: number;
+  readonly form: Form;
 }
 
 export interface Agent {
@@ -22,104 +32,111 @@ export interface Agent {
 
 export interface PlacedAgent extends Agent {
   readonly area: Rect;
-  /** Its name, in one line or in two. With none, it shows its icon. */
-  readonly lines: readonly string[];
-  /** The middle of its name, where that stands below its icon. */
+  /** The line at whose end its switch stands. */
+  readonly head: Rect;
+  /** The place of its icon. */
+  readonly sign?: Rect;
+  /** The middle of its name, inside its area or else below it. */
+  readonly title?: Point;
   readonly caption?: Point;
 }
 
-interface Spacing {
-  /** On each side of the row. kube-proxy's arrow to its rules runs on the left. */
-  readonly inset: number;
-  readonly gap: number;
-  readonly padding: number;
+export interface AgentsRoom {
+  /** Of the narrowest node. */
+  readonly width: number;
+  readonly isLow: boolean;
+  readonly hasBus: boolean;
+  readonly hasSwitches: boolean;
 }
 
-type Named = Omit<PlacedAgent, 'area'>;
+const HEIGHTS: Readonly<Record<Form, number>> = { tall: px(58), flat: px(32), bare: px(42), icons: px(42) };
+const BELOW: Readonly<Record<Form, number>> = { tall: px(12), flat: px(8), bare: px(4), icons: px(2) };
+const BUS = { usual: px(26), low: px(18), none: 4 };
+const BADGE = { usual: px(24), small: px(20) };
+const PADDING = px(SPACE[2]);
+/** Between two agents, and at the node's sides. */
+const SPACING = { least: px(5), most: px(SPACE[2]), side: px(SPACE[3]) };
+const WIDEST = px(170);
+const SWITCH_ROOM = SWITCH - 6;
 
-const ROOMY: Spacing = { inset: 6, gap: 10, padding: 14 };
-const TIGHT: Spacing = { inset: 4, gap: 6, padding: 10 };
-const TIGHTEST: Spacing = { inset: 2, gap: 4, padding: 6 };
-const BUS = { usual: 30, tight: 24, none: 4 };
-const BELOW_ROW = 8;
-const ICON = 20;
-/** Chips that are so low leave a line for names below them. */
-const LOW = 26;
-const MOST_SPARE = 60;
+export const agentName = (id: string): string => ({ containerd: TEXT.plane.runtime, cni: 'CNI' })[id] ?? id;
+
+const nameWidth = (name: string): number => widthOf(name, true, FINE);
+const sum = (all: readonly number[]): number => all.reduce((total, one) => total + one, 0);
+const fits = (widths: readonly number[], room: number): boolean =>
+  sum(widths) + (widths.length + 1) * SPACING.least <= room;
+
+function leastWidth(form: Form, name: string, hasSwitch: boolean): number {
+  const extra = hasSwitch ? SWITCH_ROOM : 0;
+  if (form === 'flat') return nameWidth(name) + 2 * PADDING + extra;
+  if (form === 'icons') return BADGE.small + extra;
+  return Math.max(nameWidth(name), BADGE.usual + extra) + (form === 'tall' ? 2 * PADDING : 0);
+}
 
 export function agentsLayoutOf(
-  count: number,
-  { isTight, hasBus }: { isTight: boolean; hasBus: boolean },
+  names: readonly string[],
+  { width, isLow, hasBus, hasSwitches }: AgentsRoom,
 ): AgentsLayout {
-  const rowY = BUS[hasBus ? (isTight ? 'tight' : 'usual') : 'none'];
-  return { y: 0, height: rowY + (count > 0 ? PART + BELOW_ROW : 0), busY: rowY / 2 - 3, rowY };
+  const hasRoom = (form: Form): boolean =>
+    fits(
+      names.map((name) => leastWidth(form, name, hasSwitches)),
+      width,
+    );
+  const form = ([isLow ? 'flat' : 'tall', 'bare'] as const).find(hasRoom) ?? 'icons';
+  const rowY = BUS[hasBus ? (isLow ? 'low' : 'usual') : 'none'];
+  const height = rowY + (names.length > 0 ? HEIGHTS[form] + BELOW[form] : 0);
+  return { y: 0, height, busY: rowY / 2 - px(4), rowY, form };
 }
 
-/**
- * Places the agents of one node, whose row has `room`. They first move closer, then break their names, and then those
- * that are not the subject become icons. If several subjects still do not fit, some have their names below their icons.
- * A row that `isSteady` has the same chips whatever the subject is.
- */
-export function agentRow(agents: readonly Agent[], room: Rect, isSteady: boolean): PlacedAgent[] {
-  const whole = agents.map((one) => ({ ...one, lines: [one.name] }));
-  const broken = agents.map((one) => ({ ...one, lines: brokenName(one.name) }));
-  const forms = [
-    [whole, ROOMY],
-    [whole, TIGHT],
-    [broken, ROOMY],
-    [broken, TIGHT],
-    [broken, TIGHTEST],
-  ] as const;
-  for (const [row, spacing] of forms) if (lengthOf(row, spacing) <= room.width) return placed(row, spacing, room);
-  const preferred = isSteady ? [] : agents.filter(({ isSubject }) => isSubject).map(({ id }) => id);
-  const some = withIcons(isSteady ? whole : broken, room.width, preferred);
-  if (some.every(({ isSubject, lines }) => !isSubject || lines.length > 0)) return placed(some, TIGHTEST, room);
-  return withCaptions(placed(withIcons(whole, room.width, preferred), TIGHTEST, { ...room, height: LOW }), room);
-}
-
-/** At its first hyphen or space. A figure's author may have reworded it. */
-function brokenName(name: string): string[] {
-  const [, first, second] = /^(.+?[- ])(.+)$/.exec(reworded(name)) ?? [];
-  return first && second ? [first.trim(), second] : [name];
-}
-
-const widthFor = ({ lines, hasSwitch }: Named, { padding }: Spacing): number =>
-  Math.max(ICON, ...lines.map((line) => widthOf(line) + padding)) + (hasSwitch ? SWITCH - 6 : 0);
-
-const lengthOf = (row: readonly Named[], spacing: Spacing): number =>
-  row.reduce((sum, one) => sum + widthFor(one, spacing) + spacing.gap, 2 * spacing.inset - spacing.gap);
-
-/** As many as fit keep their names: the preferred ones first, and among equals the kubelet. */
-function withIcons(all: readonly Named[], width: number, preferred: readonly string[]): Named[] {
-  const rank = ({ id }: Named): number => 2 * Number(preferred.includes(id)) + Number(id === 'kubelet');
-  let row = all.map((one): Named => ({ ...one, lines: [] }));
-  for (const agent of all.toSorted((one, other) => rank(other) - rank(one))) {
-    const tried = row.map((one) => (one.id === agent.id ? agent : one));
-    if (lengthOf(tried, TIGHTEST) <= width) row = tried;
-  }
-  return row;
-}
-
-/** They share what is left of the room equally. */
-function placed(row: readonly Named[], spacing: Spacing, room: Rect): PlacedAgent[] {
-  const length = lengthOf(row, spacing);
-  const spare = Math.min(MOST_SPARE, (room.width - length) / row.length);
-  let x = centre(room).x - (length + spare * row.length) / 2 + spacing.inset;
-  return row.map((one) => {
-    const area = rect(x, room.y, widthFor(one, spacing) + spare, room.height);
-    x = right(area) + spacing.gap;
-    return { ...one, area };
+/** Places the agents of the node that has this area. They share its spare width equally. */
+export function agentRow(agents: readonly Agent[], { y, rowY, form }: AgentsLayout, node: Rect): PlacedAgent[] {
+  const least = agents.map(({ name, hasSwitch }) => leastWidth(form, name, hasSwitch));
+  const hasCards = form === 'tall' || form === 'flat';
+  const gap = clamp((node.width - sum(least)) / (agents.length + 1), 0, hasCards ? SPACING.most : SPACING.least);
+  const inner = node.width - sum(least) - (agents.length - 1) * gap;
+  const spare = (inner - 2 * Math.min(hasCards ? SPACING.side : gap, inner / 2)) / agents.length;
+  const widths = least.map((width) => Math.min(Math.max(WIDEST, width), width + spare));
+  let x = centre(node).x - (sum(widths) + (agents.length - 1) * gap) / 2;
+  const row = agents.map((agent, i) => {
+    const area = rect(x, y + rowY, widths[i] as number, HEIGHTS[form]);
+    x = right(area) + gap;
+    return form === 'flat' ? flat(agent, area, spare >= BADGE.small + PADDING) : stacked(agent, area, form);
   });
+  return form === 'icons' ? withCaptions(row, node) : row;
 }
 
-function withCaptions(row: readonly PlacedAgent[], room: Rect): PlacedAgent[] {
-  const end = right(room) - TIGHTEST.inset;
-  let start = room.x + TIGHTEST.inset;
+function flat(agent: Agent, area: Rect, hasIcon: boolean): PlacedAgent {
+  const icon = hasIcon ? BADGE.small + PADDING : 0;
+  const { x, y } = centre(area);
+  const start = x - (icon + nameWidth(agent.name) + (agent.hasSwitch ? SWITCH_ROOM : 0)) / 2;
+  const sign = hasIcon ? around(point(start + BADGE.small / 2, y), BADGE.small) : undefined;
+  return { ...agent, area, head: area, sign, title: point(start + icon + nameWidth(agent.name) / 2, y) };
+}
+
+function stacked(agent: Agent, whole: Rect, form: Form): PlacedAgent {
+  const size = form === 'icons' && agent.hasSwitch ? BADGE.small : BADGE.usual;
+  const top = whole.y + (form === 'tall' ? PADDING : 0);
+  const width = Math.min(whole.width, size + (agent.hasSwitch ? SWITCH_ROOM + 4 : 0));
+  const head = rect(centre(whole).x - width / 2, top, width, BADGE.usual);
+  const sign = rect(head.x, centre(head).y - size / 2, size, size);
+  if (form === 'icons') return { ...agent, area: { ...whole, height: BADGE.usual }, head, sign };
+  return {
+    ...agent,
+    area: whole,
+    head,
+    sign,
+    title: point(centre(whole).x, bottom(head) + px(form === 'tall' ? 12 : 10)),
+  };
+}
+
+function withCaptions(row: readonly PlacedAgent[], node: Rect): PlacedAgent[] {
+  const end = right(node) - 2;
+  let start = node.x + 2;
   return row.map((one) => {
-    const half = widthOf(one.name) / 2;
-    if (!one.isSubject || one.lines.length > 0 || start + 2 * half > end) return one;
+    const half = nameWidth(one.name) / 2;
+    if (!one.isSubject || start + 2 * half > end) return one;
     const x = clamp(centre(one.area).x, start + half, end - half);
-    start = x + half + TIGHT.gap;
-    return { ...one, caption: point(x, (bottom(one.area) + bottom(room) + BELOW_ROW) / 2 - 1) };
+    start = x + half + SPACING.least;
+    return { ...one, caption: point(x, bottom(one.area) + px(10)) };
   });
 }

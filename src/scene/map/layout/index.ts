@@ -15,7 +15,7 @@ import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
-import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
+import { type AgentsLayout, agentName, agentsLayoutOf } from './agents.ts';
 import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
 import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
@@ -114,8 +114,13 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   // A phone has no room for several rows and all of the architecture.
   const isBelow = side.kind === 'none' && plane !== undefined;
   const isTight = isBelow && !fit.isSnug && (isLow || contents.plannedRows > 1);
-  const agentCount = shown.some(({ node }) => node !== undefined) ? contents.agents.length : 0;
-  const agents = agentsLayoutOf(agentCount, { isTight, hasBus: plane !== undefined });
+  const agentNames = shown.some(({ node }) => node !== undefined) ? contents.agents.map(agentName) : [];
+  const agents = agentsLayoutOf(agentNames, {
+    width: Math.min(...spans.filter((_, i) => shown[i]?.node !== undefined).map(({ width }) => width)),
+    isLow: isLow || isTight,
+    hasBus: plane !== undefined,
+    hasSwitches: sheet.askedFor.some((id) => id.startsWith('switch/')),
+  });
   // A lesson has little room, so it keeps none for the notes of nodes that are well.
   const isUnwell = (node: string): boolean => nodeStatus(sheet.state, node).colour !== FAINT;
   const hasNotes =

@@ -16,7 +16,6 @@ import { PLAIN } from './text.ts';
 export const picture: Picture = {
   draw,
   sizeIn,
-  isFlat: true,
   speed: 'story',
   examples: EXAMPLES,
 };

@@ -3,11 +3,11 @@ import { matchText } from '../../../../model/network/gateways.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { RouteRule } from '../../../../model/pictures/network.ts';
 import { countEndpoints } from '../../../../model/traffic/requests.ts';
-import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, mix, OUTLINE, pipeOf, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
-import { pipeColour, TRAY } from '../../../kit/sheet/colours.ts';
+import { TRAY } from '../../../kit/sheet/colours.ts';
 import { box, curve, shifted } from '../../../kit/sheet/marks.ts';
 import { reworded } from '../../../kit/sheet/own-words.ts';
 import { addPod, fewOf } from '../../../kit/sheet/pods.ts';
@@ -184,7 +184,7 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
         !sheet.isNarrow &&
         box(rect(area.x - 16, y - 9, area.width + (isRedirect(site) ? 16 : 32), 18), {
           radius: 0,
-          fill: pipeColour(REQUEST),
+          fill: pipeOf(REQUEST),
         }),
       box(area, {
         fill: wins ? mix(colourOfService(sheet, backends[0]?.service), 30) : SURFACE,
