@@ -133,7 +133,7 @@ export class Sheet implements Size {
     const marks = includes(this.focus, 'ornament') ? marksOf(drawing) : marksOf(drawing).filter(isEssential);
     if (marks.length === 0 && area === undefined) return;
     const { x, y, width, height } = area ?? boundsOf(marks);
-    const cut = marks.find((mark): mark is TextMark => mark.type === 'text' && Boolean(mark.whole));
+    const cut = marks.find((mark): mark is TextMark => mark.type === 'text' && Boolean(mark.whole ?? mark.wholeName));
     const works = action !== undefined && (this.offers(id) || isForViewing(action));
     this.boxes.push({
       id,
@@ -143,7 +143,7 @@ export class Sheet implements Size {
       width,
       height,
       marks,
-      tooltip: cut?.whole,
+      tooltip: cut?.whole ?? cut?.wholeName,
       isFixed: !glides,
       ...options,
       ...(works && { action }),

@@ -114,7 +114,7 @@ export function named(
   const name = reworded(ownName);
   const { width, align = 'middle', kindColour = SOFT } = options;
   const size = typeSize(options.size ?? BODY);
-  const [before = 0, after = 0] = [kind, rest].map((words) => (words ? textWidth(`${words} `, { size }) + 2 : 0));
+  const [before = 0, after = 0] = [kind, rest].map((words) => (words ? textWidth(`${words} `, { size }) : 0));
   const own = textWidth(name, { size, isBold: true });
   const style = { ...options, size, isBold: true, isName: true };
   if (before + after === 0 || before + own + after > width) return fitted(at, name, style);

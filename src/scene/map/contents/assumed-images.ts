@@ -7,6 +7,7 @@ import { SOFT } from '../../kit/colours.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { includes } from '../../kit/staging.ts';
 import { TEXT } from '../text.ts';
+import type { Contents } from './index.ts';
 import type { Note } from './notes.ts';
 import type { Row } from './rows.ts';
 
@@ -22,6 +23,15 @@ export function assumedImageNotesOf({ state, focus }: Sheet, rows: readonly Row[
   const short = TEXT.row.assumedImageShort;
   const words = marked.length > MOST_ROWS_IN_FULL ? short : TEXT.row.assumedImage;
   return new Map(marked.map((row) => [row, { words, short, colour: SOFT }]));
+}
+
+/** Of more rows than this, the API server says it once. */
+const MOST_MARKED = 3;
+
+export function assumedImagesIn({ rows }: Contents): Note | undefined {
+  const { length } = rows.filter(({ aside }) => aside);
+  if (length <= MOST_MARKED) return undefined;
+  return { words: TEXT.row.assumedImages(length), colour: SOFT };
 }
 
 /** Whoever has described an image knows that it is not a real one. */

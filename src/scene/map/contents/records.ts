@@ -205,6 +205,8 @@ export function* nodeCounts(all: readonly NodeStatus[]): Generator<ApiRecord[]> 
     yield [...others, ...each(({ name, word, silence }) => `${name} ${silence?.words ?? word}`)];
     yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.words ?? word}`)];
     yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.short ?? word}`)];
+    yield each(({ name, word, silence }) => `${shortHost(name)} ${silence?.short ?? word}`);
+    yield each(({ name, word }) => `${shortHost(name)} ${word}`);
   }
   const silences = troubled.flatMap(({ silence }) => silence ?? []);
   const [longest] = silences.toSorted((one, other) => other.seconds - one.seconds);

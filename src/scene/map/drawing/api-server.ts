@@ -18,21 +18,23 @@ import {
   SURFACE,
   WARN,
 } from '../../kit/colours.ts';
-import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { RADIUS, SPACE, TYPE } from '../../kit/scales.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { boundsOf, box, type Drawing, disc, icon, line } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { replicasOf } from '../../kit/status.ts';
+import { assumedImagesIn } from '../contents/assumed-images.ts';
 import { endpointsText } from '../contents/bars.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
 import { type NodeStatus, nodeCounts, nodeStatusesOf } from '../contents/records.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
-import { GAP, TABLE_LINE, widthOf } from '../measures.ts';
+import { GAP, TABLE_LINE, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { isStriped } from './headings.ts';
 import { addRecords } from './records.ts';
 import { addReplicas } from './replicas.ts';
 import { hueIn } from './shapes.ts';
@@ -61,7 +63,8 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   const colour = mode === 'down' ? BAD : isAbsent ? SOFT : BRAND;
   const acts = contents.roles.acts(id);
   const [process] = replicasOf(sheet.state, id);
-  const strip = rect(right(header) - 44 * replicas.length, header.y + 3, 44 * replicas.length, header.height - 6);
+  const pitch = replicas.some(({ address }) => sheet.isAskedFor(`switch/${address}`)) ? 60 : TARGET;
+  const strip = rect(right(header) - pitch * replicas.length, header.y + 3, pitch * replicas.length, header.height - 6);
   const line =
     process && replicas.length === 0
       ? addSwitch(sheet, { id, name, address: process.address }, header)
@@ -75,7 +78,8 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   });
   const room = right(line) - right(boundsOf(title)) - 2 * GAP;
   const own: Note = { words: says[0] ?? '', short: says[1], shortest: says[2], colour: mode === 'down' ? BAD : SOFT };
-  const remark = mode === 'down' || layout.side === 'plane' ? own : (newsOfNodes(nodeStatusesOf(map.contents)) ?? own);
+  const news = layout.side === 'plane' ? assumedImagesIn(contents) : newsOfNodes(nodeStatusesOf(contents));
+  const remark = mode === 'down' ? own : (news ?? own);
   if (mode === 'down') drawn.red.add(id);
   const tint = mode === 'down' ? BAD_SURFACE : isAbsent ? SUNKEN : ACTING_SURFACE;
   const isFine = remark.colour === SOFT && widthOf(remark.words, false, FINE) <= room;
@@ -108,12 +112,17 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   if (plane.nodes === undefined) return;
   addNodeRecords(map, plane.nodes, area);
   for (const [i, row] of layout.rows.entries()) {
-    if (i > 0 && (row.table || !row.isThin)) sheet.lines(`rule/${row.id}`, divider(header, row.area.y));
+    if (i > 0 && (row.table || !row.isThin) && !isStriped(layout))
+      sheet.lines(`rule/${row.id}`, divider(header, row.area.y));
     for (const bar of row.table?.services ?? []) addServiceRecord(map, row, bar, bar.area, row.table?.isListed);
     if (row.table || !contents.parts.has('services')) continue;
     for (const bar of row.bars)
       if (!bar.isThin && !drawn.records.has(bar.key))
-        addServiceRecord(map, row, bar, { ...header, y: bar.y - TABLE_LINE / 2, height: TABLE_LINE });
+        addServiceRecord(map, row, bar, {
+          ...header,
+          y: Math.max(bottom(header), bar.y - TABLE_LINE / 2),
+          height: TABLE_LINE,
+        });
   }
 }
 
@@ -145,7 +154,7 @@ function addNodeRecords(map: MapDrawing, foot: Rect, server: Rect): void {
   const nodes = nodeStatusesOf(contents, [...new Set([...(contents.plane?.machines ?? []), ...contents.nodes])]);
   const title = text(leftOf(foot), TEXT.node.all, { width: foot.width / 3, align: 'start', colour: SOFT });
   sheet.add('nodes-title', title, { label: newsOfNodes(nodes)?.words });
-  sheet.lines('rule/nodes', divider(inset(server, 1, 0), foot.y));
+  sheet.lines('rule/nodes', divider(inset(server, 1, 0), shelf.y));
   const start = right(boundsOf(title)) + GAP;
   const end = shelf.isInFoot && shelf.system ? shelf.system.x : right(foot);
   addRecords(map, nodeCounts(nodes), rect(start, foot.y, end - start, foot.height), {
@@ -174,7 +183,11 @@ export function addServiceRecord(
   const dots = all <= MOST_DOTS ? endpointsOf(state, key).toSorted((one, other) => (one.ip < other.ip ? -1 : 1)) : [];
   const end = right(area) - dots.length * DOT_PITCH - (dots.length > 0 ? px(SPACE[1]) : 0);
   const isWritten = contents.roles.concerns(key) && contents.roles.writesEndpoints;
-  const isBad = ready === 0 && contents.parts.has('causes') && contents.failures.has(key);
+  const isBad =
+    contents.parts.has('causes') &&
+    ready === 0 &&
+    (all === 0 || contents.failures.has(key)) &&
+    service.spec.selector !== undefined;
   const width = Math.max(0.5 * area.width, end - area.x - 70);
   const [ink, soft] = row.stepsBack ? [SOFT, FAINT] : [INK, SOFT];
   const title =

@@ -15,9 +15,9 @@ import type { Contents, ShownRow } from '../contents/index.ts';
 import { MARGIN } from '../layout/members.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
-import { GAP, type Placed, widthOf } from '../measures.ts';
+import { GAP, type Placed, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { isSelected, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+import { isSelected, leftOf, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
 import { highlight } from './tree.ts';
 import { wallOf } from './walls.ts';
 
@@ -122,9 +122,16 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   if (shelf.height === 0 && foot === undefined) return [];
   const lowered = (area: Rect): Rect => ({
     ...area,
-    y: foot ? centre(foot).y - area.height / 2 : area.y + shelf.y + 2,
+    y: foot ? centre(foot).y - area.height / 2 : area.y + shelf.y + (layout.side === 'plane' ? 7 : 2),
   });
-  if (contents.system && shelf.system) addSystem(map, contents.system, lowered(shelf.system));
+  const isAlone =
+    layout.side === 'plane' &&
+    !foot &&
+    !shelf.isOpen &&
+    contents.shelf.length === 0 &&
+    layout.rows.every(({ chips, related }) => chips.length === related.length);
+  if (contents.system && shelf.system)
+    addSystem(map, contents.system, lowered(isAlone ? { ...shelf.room, height: RECORD } : shelf.system), isAlone);
   const hidden = layout.rows.flatMap((row) =>
     row.related.filter((chip) => !row.chips.some(({ key }) => key === chip.key)).map((chip) => ({ chip, row })),
   );
@@ -138,8 +145,8 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   const left = more - new Set(shown.map(({ key }) => key)).size;
   if (!shelf.isFixed && (shelf.isOpen || left > 0)) {
     const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.objects(left);
-    const isAlone = shown.every(({ area }) => area.y > 0);
-    const area = lowered(pagerOf(shelf, isAlone ? widthOf(words) + GAP : undefined));
+    const hasLine = shown.every(({ area }) => area.y > 0);
+    const area = lowered(pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
     const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), colour: SOFT };
     sheet.add('shelf', [noteText(rightOf(area), note, area.width, 'end')], {
       area,
@@ -152,21 +159,24 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   return shown.map((chip) => ({ ...chip, area: lowered(chip.area) }));
 }
 
-/** It turns red while one of the system's pods is in trouble. */
-function addSystem({ sheet }: MapDrawing, { id, shown }: ShownRow, area: Rect): void {
+/** It turns red while one of the system's pods is in trouble. With a line of its own, it also counts them. */
+function addSystem({ sheet }: MapDrawing, { id, shown }: ShownRow, area: Rect, hasLine: boolean): void {
   const troubled = shown.filter(({ tone, word }) => tone === BAD && word !== undefined).length;
   const colour = troubled > 0 ? BAD : SOFT;
   const { y } = centre(area);
+  const count = troubled > 0 ? TEXT.pod.troubled(troubled, shown.length) : SHARED.pods(shown.length);
+  const title = hasLine ? widthOf(TEXT.systemPods) : 0;
   const drawing = [
-    text(point(right(area) - 22, y), TEXT.systemPods, {
-      width: area.width - 22,
+    hasLine && text(leftOf(area), TEXT.systemPods, { width: title, align: 'start', colour: SOFT }),
+    text(point(right(area) - 22, y), hasLine ? count : TEXT.systemPods, {
+      width: area.width - 22 - title,
+      isName: true,
       align: 'end',
       colour,
       isBold: troubled > 0,
     }),
     icon(point(right(area) - 9, y), troubled > 0 ? 'warning' : 'next', 18, colour),
   ];
-  const count = troubled > 0 ? TEXT.pod.troubled(troubled, shown.length) : SHARED.pods(shown.length);
   const label = TEXT.unfold(TEXT.systemPods, count);
   sheet.add(id, drawing, {
     area,

@@ -82,13 +82,11 @@ function addMember(map: MapDrawing, member: PlacedMember): void {
     return;
   }
   const isStripBelow = strip !== undefined && strip.y > area.y + GAP;
-  const line = isStripBelow
-    ? rect(area.x, area.y + px(2), area.width, strip.y - area.y + px(2))
-    : { ...area, width: (strip?.x ?? right(area)) - area.x };
+  const line = isStripBelow ? area : { ...area, width: (strip?.x ?? right(area)) - area.x };
   const [process] = COMPONENTS.some((one) => one === id) ? replicasOf(sheet.state, id) : [];
   const plate =
     process && replicas.length === 0 ? addSwitch(sheet, { id, name, address: process.address }, line) : line;
-  sheet.add(id, [card(area, mode), faceOf(member, plate, mode)], {
+  sheet.add(id, [card(area, mode), faceOf(member, plate, mode, isStripBelow)], {
     ...options,
     area,
     handle: rect(0, 0, line.width, isStripBelow ? strip.y - area.y : area.height),
@@ -98,27 +96,28 @@ function addMember(map: MapDrawing, member: PlacedMember): void {
 }
 
 /** Its badge, its name, and at the right what it says. A client is no component, so its icon has no badge. */
-function faceOf(member: PlacedMember, line: Rect, mode: CardMode): Drawing {
-  const { name, says = [], hasIcon } = member;
-  const { size, before, indent } = badgeIn(line.height);
-  const { y } = centre(line);
-  const at = name === '' ? centre(line) : point(line.x + before + size / 2, y);
+function faceOf(member: PlacedMember, line: Rect, mode: CardMode, isAboveStrip: boolean): Drawing {
+  const { name, says = [] } = member;
+  const hasIcon = member.badge !== 'none';
+  const { size, before, indent } = badgeIn(line.height, member.badge === 'small');
+  const y = centre(line).y - (isAboveStrip ? px(12) : 0);
+  const at = name === '' ? centre(line) : point(line.x + before + size / 2, centre(line).y);
   const ink = inkOn(mode);
   const isBare = isClient(member) || member.icon === 'plus';
   const sign = isBare
     ? icon(at, member.icon, px(17), mode === 'acting' ? BRAND : ink)
     : badge(at, member.icon, size, mode);
   const start = line.x + (hasIcon ? indent : MARGIN);
-  const room = right(line) - start - MARGIN;
+  const room = right(line) - start - MARGIN + 1;
   const left = room - widthOf(name, true) - 2 * GAP;
   const isDown = mode === 'down';
   const remark = says.find((words) => widthOf(words, isDown, isDown ? SMALL : FINE) <= left);
   const style = { width: room, size: SMALL, isBold: true, colour: ink, isName: true };
-  const lines = line.height >= TALL_CARD && name.includes(' ') ? 2 : 1;
+  const lines = line.height >= TALL_CARD && !isAboveStrip && name.includes(' ') ? 2 : 1;
   const [, speaker = '', own = name] = (isClient(member) && /^(.+?[:：])\s*(.+)$/.exec(name)) || [];
   const title = speaker
     ? named(point(start, y), speaker, own, { ...style, width: room + 4, align: 'start' })
-    : text(hasIcon || remark ? point(start, y) : centre(line), name, {
+    : text(hasIcon || remark ? point(start, y) : point(centre(line).x, y), name, {
         ...style,
         lines,
         align: hasIcon || remark ? 'start' : 'middle',

@@ -1,11 +1,11 @@
 /** An etcd with several members: each is a card on the plate of its machine. */
 
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { BAD, INK, SOFT } from '../../kit/colours.ts';
+import { BAD, GOOD, IDLE_WIRE, INK, SOFT } from '../../kit/colours.ts';
 import { bottom, centre, point, type Rect, right } from '../../kit/geometry.ts';
 import { badge, type CardMode, card, inkOn } from '../../kit/sheet/component-card.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { type Drawing, glyph } from '../../kit/sheet/marks.ts';
+import { type Drawing, glyph, line } from '../../kit/sheet/marks.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { roleOf } from '../../kit/status.ts';
@@ -31,17 +31,19 @@ export function addEtcdMembers(map: MapDrawing, etcd: PlacedMember, seats: reado
     handle: hasCaption ? { ...caption, x: 0, y: 0 } : undefined,
     isActive: mode === 'acting',
   });
+  const ends = [seats[0], seats.at(-1)].map((seat) => point(centre(seat as Rect).x, bottom(area) - px(16)));
+  sheet.lines('etcd/peers', line(ends, { stroke: IDLE_WIRE, strokeWidth: px(2) }));
   for (const [i, replica] of replicas.entries()) {
     const { address, host, running } = replica;
     const seat = { ...(seats[i] as Rect), y: bottom(caption), height: area.height - caption.height };
     const name = SHARED.on(SHARED.etcd.member, host);
-    const line = addSwitch(sheet, { id: address, name, address }, seat);
+    const face = addSwitch(sheet, { id: address, name, address }, seat);
     const own = !running ? 'down' : mode === 'acting' ? 'acting' : 'idle';
     const label = `${name}, ${roleOf(replica)}`;
     if (!running) drawn.red.add(address);
-    sheet.add(address, [card(seat, own), faceOf(replica, line, own, hasCaption)], {
+    sheet.add(address, [card(seat, own), faceOf(replica, face, own, hasCaption)], {
       area: seat,
-      handle: { ...line, x: 0, y: 0 },
+      handle: { ...face, x: 0, y: 0 },
       label,
       tooltip: label,
       selects: { type: 'component', address },
@@ -50,40 +52,40 @@ export function addEtcdMembers(map: MapDrawing, etcd: PlacedMember, seats: reado
   }
 }
 
-function captionOf(line: Rect, says: readonly string[], isBad: boolean): Drawing {
-  const y = centre(line).y - px(1);
-  const room = line.width - widthOf('etcd', true) - 4 * GAP;
+function captionOf(area: Rect, says: readonly string[], isBad: boolean): Drawing {
+  const y = centre(area).y - px(1);
+  const room = area.width / 2 - 2 * GAP;
   const style = { width: room, size: isBad ? SMALL : FINE, isBold: isBad, colour: isBad ? BAD : SOFT };
   const remark = says.find((words) => widthOf(words, isBad, style.size) <= room) ?? '';
   return [
-    text(point(line.x + GAP, y), 'etcd', {
-      width: line.width,
+    text(point(area.x + GAP, y), 'etcd', {
+      width: area.width,
       align: 'start',
       isBold: true,
       colour: isBad ? BAD : INK,
     }),
-    text(point(right(line) - GAP, y), remark, { ...style, align: 'end' }),
+    text(point(right(area) - GAP, y), remark, { ...style, align: 'end' }),
   ];
 }
 
 /** Below the caption it says its role. Without one it says "etcd", and a crown marks the leader. */
-function faceOf(replica: ComponentView, line: Rect, mode: CardMode, saysRole: boolean): Drawing {
-  const { size, before, indent } = badgeIn(line.height);
-  const { y } = centre(line);
+function faceOf(replica: ComponentView, area: Rect, mode: CardMode, saysRole: boolean): Drawing {
+  const { size, before, indent } = badgeIn(area.height);
+  const { y } = centre(area);
   const leads = replica.running && isLeader(replica) === true;
-  const room = line.width - indent - MARGIN;
+  const room = area.width - indent - MARGIN;
   const words = [saysRole ? roleOf(replica) : 'etcd', 'etcd', ''].find((one) => widthOf(one, true) <= room) ?? '';
   const isRole = saysRole && words !== 'etcd';
   const isBold = !isRole || leads || mode === 'down';
-  const hasCrown = leads && widthOf(words, true) + CROWN <= room + px(4);
+  const hasCrown = leads && !isRole && widthOf(words, true) + CROWN <= room + px(4);
   return [
-    badge(point(line.x + before + size / 2, y), 'etcd', size, mode),
-    text(point(line.x + indent, y), words, {
+    badge(point(area.x + before + size / 2, y), 'etcd', size, mode),
+    text(point(area.x + indent, y), words, {
       width: room,
       align: 'start',
       isBold,
-      colour: isBold ? inkOn(mode) : SOFT,
+      colour: isRole && leads ? GOOD : isBold ? inkOn(mode) : SOFT,
     }),
-    hasCrown && glyph(point(right(line) - px(6) - CROWN / 2, y), GLYPHS.crown, CROWN, INK, 2.2),
+    hasCrown && glyph(point(right(area) - px(6) - CROWN / 2, y), GLYPHS.crown, CROWN, GOOD, 2.2),
   ];
 }

@@ -4,7 +4,7 @@ import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { listed as withCommas } from '../../../words/lists.ts';
-import { BAD, CANVAS, FAINT, INK, mix, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { BAD, CANVAS, FAINT, INK, LINE, mix, SOFT, SUNKEN, SURFACE, WARN } from '../../kit/colours.ts';
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { RADIUS, SPACE } from '../../kit/scales.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
@@ -12,9 +12,11 @@ import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { px } from '../../kit/sheet/units.ts';
 import { includes } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
+import { assumedImagesIn } from '../contents/assumed-images.ts';
 import type { Contents } from '../contents/index.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
 import { type Owner, ownersOf } from '../contents/owners.ts';
+import type { Layout } from '../layout/index.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -25,28 +27,31 @@ import { hueIn } from './shapes.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 import { addTree, highlight, sizeOfTitle } from './tree.ts';
 
-/** More rows than this are striped, which leads the eye from a name to its pods. */
-const FEW_ROWS = 4;
 /** A name leaves so much at most for the status that follows it. */
 const MOST_KEPT = 140;
+
+/** Rows of one line are striped, which leads the eye from a name to its pods. Others have a hairline between them. */
+export const isStriped = ({ rows }: Layout): boolean =>
+  rows.some(({ isThin, table }) => isThin && !table) && rows.every(({ table }) => !table);
 
 export function addHeadings(map: MapDrawing): void {
   const { sheet, layout, contents } = map;
   for (const [i, row] of layout.rows.entries()) {
-    const stripe =
-      (row.isThin || layout.rows.length > FEW_ROWS) && i % 2 === 0 ? mix(SURFACE, 55, 'transparent') : undefined;
+    const isShaded = isStriped(layout) && i % 2 === 1;
     // The last row's records may go on below its pods.
     const end = row.table && row === layout.rows.at(-1) ? (layout.plane?.nodes?.y ?? 0) : 0;
     const area = { ...row.area, height: Math.max(row.area.height, end - row.area.y) };
-    sheet.backdrop(
-      `ground/${row.id}`,
-      box({ ...row.cells, y: area.y, height: row.area.height }, { radius: 0, fill: stripe }),
-      {
-        area,
-        glides: true,
-        connectsTo: connectable(map, row),
-      },
-    );
+    const across = layout.columns.map((column) => ({ ...column.area, y: area.y, height: row.area.height }));
+    const ground = isStriped(layout)
+      ? isShaded && across.map((part) => box(part, { radius: 0, fill: mix(SURFACE, 55, 'transparent') }))
+      : i > 0 &&
+        layout.side !== 'none' &&
+        across.map((part) => box({ ...part, height: px(1) }, { radius: 0, fill: LINE }));
+    sheet.backdrop(`ground/${row.id}`, ground, { area, glides: true, connectsTo: connectable(map, row) });
+    if (isShaded && layout.side === 'plane' && layout.plane) {
+      const stripe = { ...inset(layout.plane.apiserver.area, px(1), 0), y: area.y, height: row.area.height };
+      sheet.lines(`stripe/${row.id}`, box(stripe, { radius: 0, fill: mix(SUNKEN, 70, 'transparent') }));
+    }
     if (row.heading === undefined) addWaiting(map, row);
     else if (row.type === 'band') addBand(map, row, row.heading.title);
     else addHeading(map, row, row.heading);
@@ -208,7 +213,8 @@ function statusIn(
   const taken = hasStatus ? noteWidth(status, statusRoom) + GAP : 0;
   const shown = hasStatus ? note : { ...note, words: note.alone ?? note.words };
   const end = isNoteAtEnd ? rightOf(room) : point(room.x + taken + noteWidth(shown, noteRoom), centre(room).y);
-  return [hasStatus && noteText(leftOf(room), status, statusRoom), noteText(end, shown, noteRoom, 'end')];
+  const start = isAtEnd ? point(right(room) - noteRoom - taken - GAP, end.y) : leftOf(room);
+  return [hasStatus && noteText(start, status, statusRoom), noteText(end, shown, noteRoom, 'end')];
 }
 
 const calledBy = ({ calls }: Contents, { id }: PlacedRow): string[] =>
@@ -225,7 +231,7 @@ function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | 
   // A screen reader finds a lone pod's name on the pod itself.
   const [kind, name] = titleOf(row, row.services.length > 0);
   const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
-  for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
+  for (const one of new Set([...row.notes, note, row.aside])) if (one) spoken.push(one.words);
   const called = calledBy(contents, row);
   if (called.length > 0) spoken.push(TEXT.row.calls(withCommas(called)));
   if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
@@ -234,7 +240,7 @@ function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | 
 
 /** Beside its pods' records, a workload says what it wants. Without them, it says how many are ready. */
 function wordsOf(
-  { sheet, contents, cells }: MapDrawing,
+  { sheet, contents, layout, cells }: MapDrawing,
   row: PlacedRow,
   hasRecords: boolean,
   room: number,
@@ -253,10 +259,15 @@ function wordsOf(
   const needed = widthOf(failing ?? '', true);
   const isCramped = cells.get(row.id)?.some(({ items }) => items.some(({ caption }) => (caption?.width ?? 0) < needed));
   const isUnsaid = failing !== undefined && isCramped && needed <= room;
+  const isSaidOnce = layout.side === 'plane' && !row.isSelected && assumedImagesIn(contents) !== undefined;
   const caveat = hasRecords || saysWanted || usual.colour !== SOFT ? undefined : caveatOf(sheet.state, row.shown);
   return {
     status: usual,
-    note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : caveat) ?? row.aside,
+    note:
+      row.notes[0] ??
+      waiting ??
+      (isUnsaid ? { words: failing, colour: BAD } : caveat) ??
+      (isSaidOnce ? undefined : row.aside),
   };
 }
 

@@ -1,19 +1,29 @@
 /** The processes of a component that runs on several machines, in the order of those machines. */
 
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { BAD, BAD_SURFACE, GOOD, INK, SURFACE } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, columns, type Rect, rect, right } from '../../kit/geometry.ts';
+import { RADIUS } from '../../kit/scales.ts';
+import { GOOD_SURFACE } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { around, box, type Drawing, disc, glyph } from '../../kit/sheet/marks.ts';
+import { around, box, type Drawing, disc, glyph, shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { FINE, px } from '../../kit/sheet/units.ts';
 import { roleOf } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
-import { TARGET, widthOf } from '../measures.ts';
+import { TARGET } from '../measures.ts';
 import { SHARED } from '../text.ts';
 import type { MapDrawing } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
-const SIGN = 24;
+const SIGN = px(19);
+const CROWN = px(14);
+
+const LOOKS = {
+  running: { paint: { fill: SURFACE, stroke: OUTLINE }, ink: SOFT },
+  leader: { paint: { fill: GOOD_SURFACE, stroke: GOOD }, ink: GOOD },
+  down: { paint: { fill: BAD_SURFACE, stroke: BAD, isDashed: true }, ink: BAD },
+} as const;
 
 const leads = (replica: ComponentView): boolean => replica.running && isLeader(replica) === true;
 
@@ -27,7 +37,7 @@ export function addReplicas(map: MapDrawing, name: string, replicas: readonly Co
     const plate = switched === area && !hasPlate(map, host) ? addMemberPlug(map, host, area) : switched;
     if (!running) drawn.red.add(address);
     const label = `${SHARED.on(name, host)}, ${roleOf(replica)}`;
-    sheet.add(address, signOf(replica, plate), {
+    sheet.add(address, signOf(replica, plate, i + 1), {
       area: plate,
       layer: 'control',
       label,
@@ -40,38 +50,35 @@ export function addReplicas(map: MapDrawing, name: string, replicas: readonly Co
 const hasPlate = ({ layout }: MapDrawing, host: string): boolean =>
   layout.plane?.plates.some(({ name }) => name === host) || layout.columns.some(({ node }) => node === host);
 
-const leaderWidth = (): number => widthOf(SHARED.replica.leader) + 8;
+/** A replica has the number of its machine's plate. The leader is filled, and one that is down is red and dashed. */
+function signOf(replica: ComponentView, place: Rect, number: number): Drawing {
+  const at = centre(place);
+  if (place.width < SIGN - 4) return [];
+  const hasCrown = leads(replica) && place.width >= SIGN + CROWN;
+  const { paint, ink } = LOOKS[!replica.running ? 'down' : leads(replica) ? 'leader' : 'running'];
+  const digit = hasCrown ? shifted(at, CROWN / 2 + 1) : at;
+  return [
+    box(around(at, SIGN + (hasCrown ? CROWN : 0), SIGN), { radius: px(RADIUS.s), strokeWidth: px(1), ...paint }),
+    hasCrown && glyph(shifted(at, -CROWN / 2), GLYPHS.crown, CROWN - 2, ink, 2.4),
+    text(digit, String(number), { width: SIGN, size: FINE, colour: ink, isBold: ink !== SOFT }),
+  ];
+}
 
-/** The leader has room for its word, unless that would move a switch or a plug when the leader changes. */
+/** The leader has room for its crown, unless that would move a switch or a plug when the leader changes. */
 function placesOf(map: MapDrawing, replicas: readonly ComponentView[], strip: Rect): Rect[] {
   const { sheet } = map;
   const hasControls = replicas.some(
     ({ address, host }) =>
       sheet.isAskedFor(`switch/${address}`) || (!hasPlate(map, host) && sheet.offers(`plug/${host}`)),
   );
-  const widths = replicas.map((replica) => (leads(replica) ? leaderWidth() : SIGN));
-  const spare = (strip.width - widths.reduce((sum, width) => sum + width, 0)) / replicas.length;
-  if (hasControls || spare < 0) return columns(strip, replicas.length, 2);
+  const widths = replicas.map((replica) => TARGET + (leads(replica) ? CROWN : 0));
+  if (hasControls || widths.reduce((sum, width) => sum + width) > strip.width)
+    return columns(strip, replicas.length, 0);
   let { x } = strip;
   return widths.map((width) => {
-    const place = rect(x, strip.y, width + spare, strip.height);
-    x = right(place);
-    return place;
+    x += width;
+    return rect(x - width, strip.y, width, strip.height);
   });
-}
-
-/** A tick for one that runs, and a cross for one that does not. A crown stands in for the word "leader". */
-function signOf(replica: ComponentView, place: Rect): Drawing {
-  const at = centre(place);
-  if (place.width < 18) return [];
-  if (!replica.running) return [disc(at, 12, { fill: BAD_SURFACE }), glyph(at, GLYPHS.x, 18, BAD, 3)];
-  if (leads(replica) && place.width >= leaderWidth())
-    return [
-      box(around(at, leaderWidth(), SIGN), { radius: 8, fill: SURFACE }),
-      text(at, SHARED.replica.leader, { width: place.width, colour: GOOD }),
-    ];
-  const [sign, colour] = leads(replica) ? [GLYPHS.crown, INK] : [GLYPHS.check, GOOD];
-  return [disc(at, 12, { fill: SURFACE }), glyph(at, sign, 18, colour, 2.2)];
 }
 
 /** Returns what is left of the member's place. */

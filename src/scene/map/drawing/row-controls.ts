@@ -1,9 +1,11 @@
 /** What can be pressed at the start of a row: a Service's tab, a namespace's fold, and the buttons that scale. */
 
-import { BAD, BRAND, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
+import { BAD, BRAND, CANVAS, deepOf, INK, inkOf, SOFT } from '../../kit/colours.ts';
 import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
-import { box, icon } from '../../kit/sheet/marks.ts';
+import { RADIUS } from '../../kit/scales.ts';
+import { around, box, icon } from '../../kit/sheet/marks.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { isRecorded, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { serviceLabel } from '../contents/bars.ts';
@@ -41,7 +43,12 @@ export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Re
   if (bars.length === 0)
     sheet.add(
       `tab/${row.id}`,
-      box(rect(line.x + 5, y - 8, 16, 16), { radius: 5, fill, stroke: ON_APP, strokeWidth: 1.2 }),
+      box(around(point(line.x + TARGET / 2 - 2, y), px(12)), {
+        radius: px(3.5),
+        fill,
+        stroke: inkOf(fill),
+        strokeWidth: px(1),
+      }),
       { glides: true },
     );
   for (const [i, { id, key, service }] of bars.entries()) {
@@ -50,9 +57,14 @@ export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Re
     const isBad = contents.parts.has('causes') && contents.failures.has(key);
     const isNamed = contents.roles.concerns(key);
     const drawing = [
-      isNamed && box(inset(area, -3, 2), { radius: 14, stroke: BRAND, strokeWidth: 3 }),
-      box(inset(area, 0, 5), { radius: 11, fill, stroke: isBad ? BAD : undefined, strokeWidth: 3 }),
-      icon(centre(area), 'service', 18, ON_APP),
+      isNamed && box(area, { radius: px(RADIUS.m), stroke: BRAND, strokeWidth: px(1.5) }),
+      box(inset(area, 4), {
+        radius: px(RADIUS.s),
+        fill,
+        stroke: isBad ? BAD : inkOf(fill),
+        strokeWidth: px(isBad ? 2 : 1),
+      }),
+      icon(centre(area), 'service', 17, deepOf(fill)),
     ];
     sheet.add(id, drawing, {
       area,

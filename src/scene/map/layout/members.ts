@@ -10,7 +10,7 @@ import { SWITCH, widthOf } from '../measures.ts';
 export interface PlacedMember extends Member {
   readonly area: Rect;
   readonly name: string;
-  readonly hasIcon: boolean;
+  readonly badge: 'usual' | 'small' | 'none';
   /** Its line to the API server, or for the cloud to its controller manager. */
   readonly wire?: readonly Point[];
   /** The strip for its replicas. */
@@ -27,19 +27,24 @@ export const MARGIN = px(SPACE[2]) + 1;
 const REPLICA = { alone: 42, withControl: 64 };
 
 /** A card's badge: its size, the room before it, and where the name begins. */
-export function badgeIn(height: number): { size: number; before: number; indent: number } {
-  const [size, before] = height >= TALL_CARD ? [px(30), px(11)] : [Math.min(px(22), height - px(6)), px(7)];
-  return { size, before, indent: before + size + Math.min(before + 1, px(10)) };
+export function badgeIn(height: number, isSmall = false): { size: number; before: number; indent: number } {
+  const [size, before] = height >= TALL_CARD && !isSmall ? [px(30), px(11)] : [Math.min(px(22), height - px(6)), px(7)];
+  return { size, before, indent: before + size + Math.min(before, px(10)) };
 }
 
-/** A replica's strip takes the lower half of a card. */
-const lineHeight = ({ replicas }: Member, height: number): number => (replicas.length > 0 ? height * 0.6 : height);
-
-export function cardWidth(sheet: Sheet, member: Member, name: string, height: number, hasIcon = true): number {
-  const { size, before, indent } = badgeIn(lineHeight(member, height));
+export function cardWidth(
+  sheet: Sheet,
+  member: Member,
+  name: string,
+  height: number,
+  badge: PlacedMember['badge'] = 'usual',
+): number {
+  const { size, before, indent } = badgeIn(height, badge === 'small');
   if (name === '') return size + 2 * before;
-  const end = sheet.isAskedFor(`switch/${member.id}`) ? SWITCH + 4 : MARGIN + 2;
-  return Math.max((hasIcon ? indent : MARGIN) + widthOf(name, true) + end, member.replicas.length * 30);
+  const end = sheet.isAskedFor(`switch/${member.id}`) ? SWITCH + 4 : MARGIN;
+  const replicas =
+    member.replicas.length * (sheet.isAskedFor(`switch/${member.replicas[0]?.address}`) ? REPLICA.withControl : 28);
+  return (badge === 'none' ? MARGIN : indent) + Math.max(widthOf(name, true), replicas) + end;
 }
 
 /** The wider of the two lines into which a name of several words is broken. */
@@ -49,6 +54,25 @@ function widerHalf(name: string): string {
   return widthOf(first) > widthOf(second) ? first : second;
 }
 
+type Form = readonly [name: number, badge: PlacedMember['badge'], wraps?: boolean];
+
+/** From the widest to the narrowest, each with the place of the name among a member's names. */
+const FORMS: readonly Form[] = [
+  [0, 'usual'],
+  [1, 'usual'],
+  [1, 'small'],
+  [1, 'small', true],
+  [2, 'small'],
+  [0, 'none'],
+  [1, 'none'],
+  [1, 'none', true],
+  [2, 'none'],
+];
+
+type Sized = Omit<PlacedMember, 'area'> & { readonly width: number };
+
+const total = (all: readonly Sized[]): number => all.reduce((sum, { width }) => sum + width, 0);
+
 /** Members side by side, with their longest names and their icons as far as those fit. */
 export function inLine(
   sheet: Sheet,
@@ -57,35 +81,23 @@ export function inLine(
   gap: number,
   { fills = false } = {},
 ): PlacedMember[] {
-  const formOf = (place: number, hasIcon: boolean, wraps = false) =>
+  const sized = (member: Member, name: string, [, badge, wraps]: Form): Sized => {
+    const widest = wraps && room.height >= TALL_CARD && member.replicas.length === 0 ? widerHalf(name) : name;
+    return {
+      ...member,
+      name,
+      badge: name === '' ? 'usual' : badge,
+      width: cardWidth(sheet, member, widest, room.height, badge),
+    };
+  };
+  const inForm = (form: Form, givesUpNames = false): Sized[] =>
     members.map((member) => {
-      const name = member.names[Math.min(place, member.names.length - 1)] ?? '';
-      const widest = wraps && lineHeight(member, room.height) >= TALL_CARD ? widerHalf(name) : name;
-      return {
-        ...member,
-        name,
-        hasIcon: hasIcon || name === '',
-        width: cardWidth(sheet, member, widest, room.height, hasIcon),
-      };
+      const name = member.names[Math.min(form[0], member.names.length - 1)] ?? '';
+      return sized(member, givesUpNames && member.canBeIcon ? '' : name, form);
     });
-  const total = (form: readonly { readonly width: number }[]): number =>
-    form.reduce((sum, { width }) => sum + width, 0);
   const free = room.width - gap * (members.length - 1);
-  const ways: Parameters<typeof formOf>[] = [
-    [0, true],
-    [1, true],
-    [1, true, true],
-    [0, false],
-    [1, false],
-    [1, false, true],
-    [2, false],
-  ];
-  const way = ways.find((one) => total(formOf(...one)) <= free);
-  const asIcon = (member: Member & { name: string; hasIcon: boolean; width: number }): typeof member =>
-    member.canBeIcon
-      ? { ...member, name: '', hasIcon: true, width: cardWidth(sheet, member, '', room.height) }
-      : member;
-  const form = way ? formOf(...way) : formOf(2, false).map(asIcon);
+  const fitting = FORMS.find((one) => total(inForm(one)) <= free);
+  const form = fitting ? inForm(fitting) : inForm([2, 'none'], true);
   const spare = free - total(form);
   // An icon has to stay large enough to press.
   const named = total(form.filter(({ name }) => name !== ''));

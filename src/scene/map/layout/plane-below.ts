@@ -54,7 +54,7 @@ export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: bool
     const own = lineAt(i + 1);
     const wire = [point(right(own) - PAD, own.y), point(right(own) - PAD, bottom(area))];
     const name = member.names[0] ?? '';
-    return { ...member, area: own, name, hasIcon: true, wire, strip: stripOf(sheet, plane, member, own) };
+    return { ...member, area: own, name, badge: 'usual', wire, strip: stripOf(sheet, plane, member, own) };
   });
   const first = firstLine(sheet, plane, lineAt(0), bottom(area));
   // The plates name the machines of what stands above them, so they leave out a client.

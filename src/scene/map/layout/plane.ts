@@ -18,7 +18,7 @@ import { px } from '../../kit/sheet/units.ts';
 import { isFar, roomAround } from '../../kit/staging.ts';
 import type { Member, Plane } from '../contents/plane.ts';
 import { PLATE, type Placed } from '../measures.ts';
-import { cardWidth, inLine, type PlacedMember, stripOf } from './members.ts';
+import { badgeIn, cardWidth, inLine, MARGIN, type PlacedMember, stripOf } from './members.ts';
 
 export interface PlaneLayout {
   readonly grounds: readonly Rect[];
@@ -128,14 +128,20 @@ function etcdIn(
   plates: PlaneLayout['plates'],
 ): PlacedMember {
   const { x } = centre(area);
-  const placed = { ...etcd, area, name: 'etcd', hasIcon: true, wire: [point(x, area.y), point(x, serverEnd)] };
+  const placed = {
+    ...etcd,
+    area,
+    name: 'etcd',
+    badge: 'usual' as const,
+    wire: [point(x, area.y), point(x, serverEnd)],
+  };
   const places = etcd.replicas.flatMap(({ host }) => plates.find(({ name }) => name === host)?.area ?? []);
   if (places.length < Math.max(2, etcd.replicas.length)) return { ...placed, strip: stripOf(sheet, plane, etcd, area) };
   const seats = places.map((plate) => {
     const start = Math.max(area.x, plate.x + px(3));
     return rect(start, area.y, Math.min(right(area), right(plate) - px(3)) - start, area.height);
   });
-  return { ...placed, seats };
+  return { ...placed, seats, wire: [point(x, bottom(area) - px(16)), point(x, serverEnd)] };
 }
 
 /** What stands above the API server, whose top is at `frame.y`. */
@@ -145,10 +151,11 @@ function above(sheet: Sheet, plane: Plane, frame: Rect, isLow: boolean): { membe
   const hasReplicas = own.some(({ replicas }) => replicas.length > 0);
   const height = hasReplicas ? Math.max(card, WITH_REPLICAS) : card;
   const line = rect(frame.x + PAD, frame.y - wire - height, frame.width - 2 * PAD, height);
-  const cards = inLine(sheet, own, line, own.length > 2 ? px(SPACE[2]) : PAD, { fills: true }).map((member) => {
-    const { area, replicas } = member;
+  const cards = inLine(sheet, own, line, own.length > 2 ? px(6) : PAD, { fills: true }).map((member) => {
+    const { area, replicas, badge } = member;
     const { x } = centre(area);
-    const strip = rect(area.x + px(4), centre(area).y - px(1), area.width - px(8), area.height / 2);
+    const indent = badge === 'none' ? MARGIN : badgeIn(height, badge === 'small').indent;
+    const strip = rect(area.x + indent - px(3), centre(area).y - px(2), area.width - indent, area.height / 2);
     return { ...member, wire: [point(x, bottom(area)), point(x, frame.y)], ...(replicas.length > 0 && { strip }) };
   });
   const trayTop = (cards.length > 0 ? line.y : frame.y) - rim;
@@ -174,13 +181,13 @@ function outside(
   const lines = [ofCloud, clients, ...plane.programs.map((program) => [program])].filter((line) => line.length > 0);
   const height = lines.length > 1 ? px(28) : Math.min(card, px(36));
   const gap = px(SPACE[2]);
-  const pitch = height + px(SPACE[1]);
+  const pitch = height + px(6);
   const widthOf = (line: readonly Member[]): number =>
     line.reduce((sum, member) => sum + cardWidth(sheet, member, member.names[0] ?? '', height) + gap, -gap);
   const beside = sheet.width - right(frame) - AISLE - FOR_USERS;
   // An offer comes and goes, so it has no say in where the others stand.
   const isBeside = lines.every((line) => widthOf(line.filter(({ mode }) => mode !== 'absent')) <= beside);
-  const lowest = frame.y - wire;
+  const lowest = frame.y - (lines.length > 1 ? px(6) : wire);
   const top = Math.min(cards[0]?.area.y ?? lowest, lowest - height - pitch * (lines.length - 1));
   const manager = cards.find(({ id }) => id === plane.cloudController?.id)?.area;
 
@@ -190,7 +197,7 @@ function outside(
       to.y === from.y && isBeside ? [from, to] : [from, point(x, from.y), point(x, to.y), to];
     if (mode === 'absent') return undefined;
     if (icon !== 'cloud') return through(right(frame) + PAD, point(right(frame) - PAD, frame.y + header / 2));
-    const y = manager && clamp(from.y, manager.y + gap / 2, bottom(manager) - gap / 2);
+    const y = manager && clamp(from.y, manager.y + gap, bottom(manager) - gap);
     return manager && through(right(frame) + gap / 2, point(right(manager), y ?? from.y)).reverse();
   };
 

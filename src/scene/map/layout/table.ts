@@ -26,17 +26,23 @@ const AIR = px(6);
 
 /** `room` is the width of the records, and ends where the last row's must. */
 export function withTables(sheet: Sheet, contents: Contents, rows: readonly PlacedRow[], room: Rect): PlacedRow[] {
+  // Rows that are only one line high have no table, and all rows look alike.
+  if (rows.some((row) => row.isThin && hasPods(row) && row.area.height < 2 * TABLE_LINE)) return [...rows];
   const isListed = rows.filter(hasPods).length > FEW_ROWS;
   const recorded = new Set<string>();
   return rows.map((row, i) => {
-    if (row.heading === undefined || !hasPods(row)) return row;
     const top = Math.max(room.y, row.area.y);
     const end = i === rows.length - 1 ? Math.max(bottom(row.area), bottom(room)) : bottom(row.area);
     // A Service that leads to several rows has a pipe in each, and one record.
     const bars = contents.parts.has('services') ? row.bars.filter(({ key }) => !recorded.has(key)) : [];
     const area = rect(room.x, top, room.width, end - top);
-    if (row.isThin && bottom(row.area) - top < 2 * TABLE_LINE) return row;
-    const placed = withTable(sheet, contents, row, { area, bars, isListed });
+    const own = { area, bars, isListed };
+    const placed =
+      row.type === 'service'
+        ? withService(row, own)
+        : row.heading && hasPods(row)
+          ? withTable(sheet, contents, row, own)
+          : row;
     for (const { key } of placed.table?.services ?? []) recorded.add(key);
     return placed;
   });
@@ -46,6 +52,14 @@ interface TableRoom {
   readonly area: Rect;
   readonly bars: readonly PlacedBar[];
   readonly isListed: boolean;
+}
+
+/** A Service that leads to no workload has a row of its own. */
+function withService(row: PlacedRow, { area, bars }: TableRoom): PlacedRow {
+  if (row.chips.length > 0) return row;
+  const y = area.y + clamp((row.area.height - TABLE_LINE) / 2, 0, px(12));
+  const services = bars.map((bar) => ({ ...bar, area: { ...area, y, height: TABLE_LINE } }));
+  return { ...row, table: { services, branches: [], isListed: false } };
 }
 
 function withTable(sheet: Sheet, contents: Contents, row: PlacedRow, { area, bars, isListed }: TableRoom): PlacedRow {
