@@ -72,7 +72,7 @@ function placesOf(map: MapDrawing, replicas: readonly ComponentView[], strip: Re
       sheet.isAskedFor(`switch/${address}`) || (!hasPlate(map, host) && sheet.offers(`plug/${host}`)),
   );
   const widths = replicas.map((replica) => TARGET + (leads(replica) ? CROWN : 0));
-  if (hasControls || widths.reduce((sum, width) => sum + width) > strip.width)
+  if (hasControls || widths.reduce((sum, width) => sum + width, 0) > strip.width)
     return columns(strip, replicas.length, 0);
   let { x } = strip;
   return widths.map((width) => {
