@@ -20,11 +20,10 @@ import { anyIncident, anySituation, bringAbout } from '../../testing/scenes/situ
 import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
-import { bottom, overlaps, type Size } from '../kit/geometry.ts';
+import { bottom, type Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
 import { combined, roomAround } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
-import { panelPlaceIn } from './panel-place.ts';
 
 /** What the bars leave of 1440 × 900, of 1280 × 720 and of a phone. */
 const STAGES: readonly [Size, Size, Size] = [
@@ -227,34 +226,6 @@ it('has the control plane and no street, whatever the story is about', () => {
   expect(textOf(traffic.boxes)).toContain('100');
   expect(textOf(traffic.boxes)).not.toMatch(/API server|customers/);
 });
-
-it.each([
-  ['one tier', [{ name: 'shop', replicas: 3, service: 'NodePort' }], 3],
-  ['three tiers', THREE_TIERS, 3],
-  ['three tiers on six nodes', THREE_TIERS, 6],
-] as const)(
-  'with %s, an open panel changes nothing, and its place hides no node, pod or component',
-  (_, tiers, workers) => {
-    const watched = running(tiers, workers);
-    const inSight = /^(tray\/|node\/|Pod\/|word\/Pod|plug\/|users$|etcd$|scheduler$|controller-manager$)|@/;
-    for (const hasFailed of [false, true]) {
-      if (hasFailed) watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
-      watched.cluster.advance(60_000);
-      for (const stage of STAGES.slice(0, 2)) {
-        const scene = look(watched, stage);
-        expect(look(watched, stage, { staging: { room: { hasPanel: true } } }).boxes).toEqual(scene.boxes);
-        const place = panelPlaceIn(scene)!;
-        expect(place.width).toBeGreaterThanOrEqual(420);
-        expect(place.height).toBeGreaterThanOrEqual(240);
-        const kept = scene.boxes.filter(({ id }) => inSight.test(id));
-        expect(kept.length).toBeGreaterThan(15);
-        expect(kept.filter((box) => overlaps(box, place)).map(({ id }) => id)).toEqual([]);
-      }
-    }
-    expect(panelPlaceIn(look(watched, STAGES[2]))).toBeUndefined();
-    expect(panelPlaceIn(look(watched, STAGES[0], { choices: { layers: 'traffic' } }))).toBeUndefined();
-  },
-);
 
 it('on a phone, both Deployments of three tiers have their ReplicaSet beside them', () => {
   const { boxes } = look(running(THREE_TIERS), STAGES[2]);

@@ -21,7 +21,3 @@ export const TOUCH = '(pointer: coarse)';
 export const MEDIUM = '(min-width: 1000px)';
 /** A picture has enough width beside an open panel. */
 export const WIDE = '(min-width: 1160px)';
-/** It also has too little height above one. */
-export const WIDE_AND_LOW = `${WIDE} and (max-height: 880px)`;
-/** So has a map. */
-export const WIDE_AND_LOWER = `${WIDE} and (max-height: 760px)`;

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Telling } from '../../model/protocol/story.ts';
+import type { Place } from './dock-state.ts';
 import { upgradedPreferences } from './released.ts';
 
 export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
@@ -20,13 +21,19 @@ export interface Preferences {
   /** In free play, the main steps stop to be read only where the cluster itself waits. */
   readonly resultsFirst: boolean;
   readonly leftOpen: boolean;
+  /** The dock as it was left in free play. Its tools are separated by spaces. */
   readonly dockOpen: boolean;
+  readonly dockTools: string;
+  readonly dockMaximised: Place | 'none';
+  /** Whether the editor is open at the side. */
+  readonly editorOpen: boolean;
+  /** Where the editor opens. */
+  readonly editorPlace: Place;
+  /** In pixels. Each is 0 until the reader drags it. */
   readonly dockHeight: number;
-  /** In free play, the terminal and the editor have their own. Each is 0 until the reader drags it. */
-  readonly terminalHeight: number;
-  readonly editorHeight: number;
-  /** Of a panel that lies over the map. It is 0 until the reader drags it. */
-  readonly dockWidth: number;
+  readonly editorWidth: number;
+  /** The panes' shares of the dock's width, in percent and separated by spaces. */
+  readonly paneShares: string;
   readonly inspectorWidth: number;
   /** The timeline's lanes, above its one line. */
   readonly lanesOpen: boolean;
@@ -43,11 +50,14 @@ const DEFAULTS: Preferences = {
   telling: 'gist',
   resultsFirst: true,
   leftOpen: true,
-  dockOpen: false,
-  dockHeight: 240,
-  terminalHeight: 0,
-  editorHeight: 0,
-  dockWidth: 0,
+  dockOpen: true,
+  dockTools: 'terminal',
+  dockMaximised: 'none',
+  editorOpen: false,
+  editorPlace: 'side',
+  dockHeight: 0,
+  editorWidth: 0,
+  paneShares: '',
   inspectorWidth: 360,
   lanesOpen: false,
   showPeriodic: false,
@@ -60,10 +70,12 @@ const CHOICES: Readonly<Partial<Record<string, readonly unknown[]>>> = {
   theme: THEMES,
   pace: PACES,
   telling: TELLINGS,
+  dockMaximised: ['none', 'below', 'side'],
+  editorPlace: ['below', 'side'],
 };
 
 /** Of what is kept; see `chosen`. */
-const VERSION = 2;
+const VERSION = 3;
 const STORAGE_KEY = 'orrery.preferences';
 
 export const preferences = createStore<Preferences>(() => DEFAULTS);
@@ -88,7 +100,7 @@ export function readPreferences(storage: () => Storage): Partial<Preferences> {
   try {
     const kept: unknown = JSON.parse(storage().getItem(STORAGE_KEY) ?? '{}');
     if (typeof kept !== 'object' || kept === null) return {};
-    const entries = Object.entries(upgradedPreferences(kept)).filter(([name, value]) => {
+    const entries = Object.entries(upgradedPreferences({ ...kept })).filter(([name, value]) => {
       if (!Object.hasOwn(DEFAULTS, name)) return false;
       const choices = CHOICES[name];
       if (choices !== undefined) return choices.includes(value);

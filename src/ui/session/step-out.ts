@@ -1,14 +1,16 @@
 /** Escape and the browser's Back button both lead one step out. */
 import { PHONE } from '../kit/use-media.ts';
+import { restoreDock } from './dock.ts';
 import { insideOf, leaveView, pathToView } from './inside.ts';
 import { drawingStore, endDrawing } from './partition-drawing.ts';
 import type { Session } from './session.ts';
 
 export function stepOut(session: Session): void {
   const { view } = session;
-  const { contextMenu, dialog, connecting, sheet, selection, address } = view.getState();
+  const { contextMenu, dialog, connecting, sheet, selection, address, dock } = view.getState();
   if (contextMenu !== null) view.setState({ contextMenu: null });
   else if (dialog !== null) view.setState({ dialog: null });
+  else if (dock.maximised !== undefined) restoreDock(session);
   else if (connecting !== null) view.setState({ connecting: null });
   else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
   else {

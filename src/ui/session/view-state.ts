@@ -7,8 +7,7 @@ import type { Link, Selection } from '../../model/state/selection.ts';
 import type { Memory } from '../../scene/kit/focus.ts';
 import type { View as SceneView } from '../../scene/kit/scene.ts';
 import type { Staging } from '../../scene/kit/staging.ts';
-
-export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
+import { type Dock, NO_TOOLS } from './dock-state.ts';
 
 /** On a phone one of these covers the lower part of the diagram. The health takes the place of the details. */
 export type DrawerName = 'guide' | 'inspector' | 'health' | 'dock';
@@ -75,7 +74,7 @@ export interface View {
   readonly preview?: readonly KubernetesObject[];
   /** The keys of the imported workloads. */
   readonly imported?: readonly string[];
-  readonly dockTab: DockTab;
+  readonly dock: Dock;
   readonly sheet: DrawerName | null;
   readonly dialog: Dialog | null;
   /** What the dialog `break` is about; null for anything. */
@@ -117,7 +116,7 @@ export const INITIAL_VIEW: View = {
   isFirstView: true,
   connecting: null,
   whyAsked: 0,
-  dockTab: 'yaml',
+  dock: NO_TOOLS,
   sheet: null,
   dialog: null,
   toBreak: null,

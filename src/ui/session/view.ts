@@ -2,9 +2,10 @@ import { splitKey } from '../../model/objects/keys.ts';
 import type { Link, Selection } from '../../model/state/selection.ts';
 import { isInside, isMap } from '../../model/view-addresses.ts';
 import { PHONE } from '../kit/use-media.ts';
+import { showTool } from './dock.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
-import type { DockTab, View } from './view-state.ts';
+import type { View } from './view-state.ts';
 
 export type * from './view-state.ts';
 
@@ -36,9 +37,9 @@ export function openBreak(session: Session, toBreak: Selection | Link | null, fa
 }
 
 export function openEditorWith(session: Session, text: string, title?: string): void {
-  preferences.setState({ dockOpen: true });
   const seq = (session.view.getState().editorText?.seq ?? 0) + 1;
-  session.view.setState({ editorText: { seq, text, title }, dockTab: 'yaml', sheet: 'dock' });
+  session.view.setState({ editorText: { seq, text, title } });
+  showTool(session, 'editor');
 }
 
 /** A string that is equal for equal selections: a React key, a test of sameness. */
@@ -64,17 +65,6 @@ export function selectedNode(selection: Selection | null): string | undefined {
   if (selection?.type !== 'object') return undefined;
   const { kind, name } = splitKey(selection.key);
   return kind === 'Node' ? name : undefined;
-}
-
-/** Opens the panel below the diagram at that tab. */
-export function showTab(session: Session, dockTab: DockTab): void {
-  preferences.setState({ dockOpen: true });
-  session.view.setState({ dockTab, sheet: 'dock' });
-}
-
-export function closePanel({ view }: Session): void {
-  preferences.setState({ dockOpen: false });
-  view.setState(({ sheet }) => ({ sheet: sheet === 'dock' ? null : sheet }));
 }
 
 /** Shows another view of the same run. Time, the selection, the current step and the map's layers stay as they are. */

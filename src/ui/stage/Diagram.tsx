@@ -16,7 +16,7 @@ import { Band } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
 import type { WordsProps } from './band/Words.tsx';
 import styles from './Diagram.module.css';
-import type { FlowProps, Panels } from './Flow.tsx';
+import type { FlowProps } from './Flow.tsx';
 
 export { useAnswers } from '../session/use-answers.ts';
 export { HowItHappened } from './band/HowItHappened.tsx';
@@ -26,10 +26,8 @@ export { useSaid } from './band/use-said.ts';
 export { Words } from './band/Words.tsx';
 export { layerItems, zoomItems } from './menu-items.ts';
 export { useFocus } from './use-focus.ts';
-export type { OnPanelPlace, PanelPlace } from './use-panel-place.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
-export type { Panels };
 export { Band, Breadcrumb };
 export const VIEW_TITLES = TEXT.views;
 export type { AtRestProps } from './band/Words.tsx';
@@ -64,7 +62,6 @@ export interface DiagramProps {
   readonly AtRest?: WordsProps['AtRest'];
   /** It stands beside the selected box. */
   readonly beside?: ReactNode;
-  readonly panels?: Panels;
 }
 
 /** Below this width a panel leaves little of the picture, so it gives way when a story begins, unless it is the terminal. */
@@ -79,7 +76,6 @@ export function Diagram({
   hasEvents,
   AtRest,
   beside,
-  panels,
   perform,
   renderFollowed,
   renderOver,
@@ -94,8 +90,8 @@ export function Diagram({
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
-    const { sheet, dockTab } = session.view.getState();
-    const isTyping = sheet === 'dock' && dockTab === 'terminal';
+    const { sheet, dock } = session.view.getState();
+    const isTyping = sheet === 'dock' && dock.latest === 'terminal';
     if (isPhone && isTelling && !isTyping) session.view.setState({ sheet: null });
   }, [session, isPhone, isTelling]);
   useEffect(() => {
@@ -116,7 +112,6 @@ export function Diagram({
           {Flow && size && (
             <Flow
               size={size}
-              panels={panels}
               isEmbedded={isEmbedded}
               scrollsWithPage={scrollsWithPage}
               perform={perform}

@@ -21,7 +21,6 @@ import { SpokenTable } from './SpokenTable.tsx';
 import { useBoxEvents } from './use-box-events.ts';
 import { useCamera } from './use-camera.ts';
 import { useFlowElements } from './use-flow-elements.ts';
-import { type OnPanelPlace, usePanelPlace } from './use-panel-place.ts';
 import { useRoom } from './use-room.ts';
 import { useScene } from './use-scene.ts';
 import { WireEdge } from './WireEdge.tsx';
@@ -43,19 +42,8 @@ const EDGE_TYPES = { wire: WireEdge };
 /** The Orrery menu and the manual credit React Flow, so that its link does not stand in every picture. */
 const CREDITED_ELSEWHERE = { hideAttribution: true };
 
-/** What a page's panels take from a picture that keeps its layout. */
-export interface Panels {
-  /** The stage's height without a panel below it. */
-  readonly fullHeight: number;
-  /** The widths of what lies over its sides, in pixels. */
-  readonly left: number;
-  readonly right: number;
-  readonly onPlace?: OnPanelPlace;
-}
-
 export interface FlowProps {
   readonly size: Size;
-  readonly panels?: Panels;
   readonly isEmbedded: boolean;
   readonly scrollsWithPage?: boolean;
   perform(action: Action): void;
@@ -72,16 +60,15 @@ export function Flow(props: FlowProps): ReactNode {
   );
 }
 
-function Canvas({ size, panels, isEmbedded, scrollsWithPage, perform, renderOver, beside }: FlowProps): ReactNode {
+function Canvas({ size, isEmbedded, scrollsWithPage, perform, renderOver, beside }: FlowProps): ReactNode {
   const session = useSession();
-  const room = useRoom(size, panels?.fullHeight);
+  const room = useRoom(size);
   const hasControls = !isEmbedded && session.source.isConnected();
   const { scene, position } = useScene(room, hasControls);
   const scale = room.scale * (scene.zoom ?? 1);
   const address = useView((state) => state.address);
   useFlowElements(scene, address, position.epoch);
-  const camera = useCamera(scene, scale, panels?.fullHeight);
-  usePanelPlace(scene, scale, size, panels?.onPlace);
+  const camera = useCamera(scene, scale);
   const events = useBoxEvents(scene, camera, perform);
   const isPresenting = useView((state) => state.presenting);
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected() && !isPresenting;
@@ -116,8 +103,7 @@ function Canvas({ size, panels, isEmbedded, scrollsWithPage, perform, renderOver
   const isInFrame = useView((state) => state.ledBy === 'frame') || scrollsWithPage === true;
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const isWhole = isInFrame && !isMoved && width * scale <= size.width + 2 && height * scale <= size.height + 2;
-  const { left = 0, right = 0 } = panels ?? {};
-  const inSight = useMemo(() => rect(left, 0, size.width - left - right, size.height), [left, right, size]);
+  const inSight = useMemo(() => rect(0, 0, size.width, size.height), [size]);
   const diagram = (
     <div
       role="application"

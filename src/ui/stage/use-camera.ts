@@ -17,11 +17,8 @@ export interface Camera {
   reveal(area: Rect, isPinned?: boolean): void;
 }
 
-/**
- * Shows the scene as it was laid out, and follows the story in a stage that is too small, until the reader moves it.
- * A scene that fits into `fullHeight` lacks room only because of a panel, and stays where it is.
- */
-export function useCamera(scene: Scene, scale: number, fullHeight = 0): Camera {
+/** Shows the scene as it was laid out, and follows the story in a stage that is too small, until the reader moves it. */
+export function useCamera(scene: Scene, scale: number): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const stage = useStoreApi();
@@ -41,13 +38,13 @@ export function useCamera(scene: Scene, scale: number, fullHeight = 0): Camera {
     if (isMoved) return;
     const { width: wide, height: high, transform } = stage.getState();
     const x = offsetFor(0, left, far, scale, wide, width);
-    const y = height * scale <= fullHeight + 1 ? 0 : offsetFor(0, top, end, scale, high, height);
+    const y = offsetFor(0, top, end, scale, high, height);
     if (x === transform[0] && y === transform[1] && scale === transform[2]) return;
     void flow.setViewport(
       { x, y, zoom: scale },
       { duration: prefersReducedMotion() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' },
     );
-  }, [flow, stage, wanted, isMoved, scale, fullHeight, width, height, left, far, top, end]);
+  }, [flow, stage, wanted, isMoved, scale, width, height, left, far, top, end]);
   useEffect(() => {
     Object.assign(zoomOf(session), { zoomIn: flow.zoomIn, zoomOut: flow.zoomOut });
   }, [session, flow]);

@@ -15,21 +15,16 @@ export interface Room {
   readonly room: Size;
   /** The size of one of its pixels on the screen. */
   readonly scale: number;
-  /** The height that a panel has taken from it. */
-  readonly covered: number;
 }
 
-/** The room that a view gets. `fullHeight` is the stage's height without a panel below it. */
-export function useRoom({ width, height }: Size, fullHeight = height): Room {
+/** The room that a view gets. */
+export function useRoom({ width, height }: Size): Room {
   const typeScale = useTypeScale();
-  const filling = Math.min(width / DESIGNED.width, fullHeight / DESIGNED.height, LARGEST);
+  const filling = Math.min(width / DESIGNED.width, height / DESIGNED.height, LARGEST);
   const scale = Math.max(typeScale, Math.floor(filling * 16) / 16);
   const stepped = (pixels: number): number => Math.floor(pixels / scale / STEP) * STEP;
-  const [wide, high, full] = [stepped(width), stepped(Math.min(height, fullHeight)), stepped(fullHeight)];
-  return useMemo(
-    () => ({ room: { width: wide, height: high }, scale, covered: full - high }),
-    [wide, high, full, scale],
-  );
+  const [wide, high] = [stepped(width), stepped(height)];
+  return useMemo(() => ({ room: { width: wide, height: high }, scale }), [wide, high, scale]);
 }
 
 /** The page's type grows on a large screen, for a projector and in Present mode, and the picture grows with it. */

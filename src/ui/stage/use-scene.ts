@@ -15,7 +15,7 @@ import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { keepRowOrder, rowOrderOf } from '../session/row-order.ts';
-import { useDrawnView, usePlayback, usePreferences, useView } from '../session/selectors.ts';
+import { useDrawnView, usePlayback, useView } from '../session/selectors.ts';
 import { useAnswers } from '../session/use-answers.ts';
 import { useReaderFocus, useStoryFocus } from './use-focus.ts';
 import { useRedraw } from './use-redraw.ts';
@@ -31,7 +31,7 @@ export interface Drawn {
 const MANY_BOXES = 90;
 
 /** What the reader does is drawn in the same render. What the cluster and its story do follows in later tasks. */
-export function useScene({ room: size, covered }: Room, hasControls: boolean): Drawn {
+export function useScene({ room: size }: Room, hasControls: boolean): Drawn {
   const session = useSession();
   const { mirror, playback } = session;
   const view = useCurrentView();
@@ -42,7 +42,7 @@ export function useScene({ room: size, covered }: Room, hasControls: boolean): D
   const [awaitedAnswers, setAwaitedAnswers] = useState<Answers>();
   const lens = useLens();
   const speed = usePlayback((now) => (now.playing && now.speed !== 'story' ? now.speed : undefined));
-  const hasPanel = usePreferences((state) => state.dockOpen);
+  const hasPanel = useView(({ dock }) => dock.isOpen);
   const focus = { ...storyFocus, lens, speed, isLive: true };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these is a reason to draw soon.
   const version = useMemo(() => ({}), [storyFocus, awaitedAnswers, lens, speed, hasPanel]);
@@ -56,7 +56,7 @@ export function useScene({ room: size, covered }: Room, hasControls: boolean): D
     if (!(isMounted.current && mirror.ready)) return { scene: { ...size, boxes: [], wires: [] }, position };
     const staging = combined(readerFocus.staging, {
       parts: { context: narrow === undefined },
-      room: { hasPanel, covered },
+      room: { hasPanel },
     });
     const memory = { ...readerFocus.memory, ...rowOrderOf(session) };
     const scene = view(

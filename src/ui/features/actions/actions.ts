@@ -7,6 +7,7 @@ import type { MenuItem } from '../../kit/Menu.tsx';
 import { siteHas } from '../../kit/site-parts.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { toggleClock } from '../../session/clock.ts';
+import { showTool, toggleDock } from '../../session/dock.ts';
 import { guideOf, hasLesson } from '../../session/guide.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
@@ -14,10 +15,10 @@ import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { stepOut } from '../../session/step-out.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
-import { openBreak, openView, showTab } from '../../session/view.ts';
+import { openBreak, openView } from '../../session/view.ts';
 import { openRun, saveRun } from '../runs/runs.ts';
 import { copyLink } from '../share/link.ts';
-import { keepKeysForTerminal } from '../terminal/type-ahead.ts';
+import { openTerminal } from '../terminal/type-ahead.ts';
 import { type Action, connected } from './action.ts';
 import { CLUSTER_ACTIONS } from './cluster-actions.ts';
 import { LABELS } from './labels.ts';
@@ -173,7 +174,7 @@ const VIEW: readonly Action[] = [
     enabled: always,
     run: (session) => {
       session.view.setState({ toWrite: true });
-      showTab(session, 'yaml');
+      showTool(session, 'editor');
     },
   },
   {
@@ -181,31 +182,28 @@ const VIEW: readonly Action[] = [
     label: LABELS['tab-terminal'],
     keys: ['`'],
     enabled: always,
-    run: (session) => {
-      keepKeysForTerminal(session);
-      showTab(session, 'terminal');
-    },
+    run: openTerminal,
   },
   {
     id: 'tab-events',
     label: LABELS['tab-events'],
     keys: ['e'],
     enabled: always,
-    run: (session) => showTab(session, 'events'),
+    run: (session) => showTool(session, 'events'),
   },
   {
     id: 'tab-messages',
     label: LABELS['tab-messages'],
     keys: ['m'],
     enabled: always,
-    run: (session) => showTab(session, 'messages'),
+    run: (session) => showTool(session, 'messages'),
   },
   {
     id: 'tab-rules',
     label: LABELS['tab-rules'],
     keys: ['r'],
     enabled: always,
-    run: (session) => showTab(session, 'rules'),
+    run: (session) => showTool(session, 'rules'),
   },
   {
     id: 'toggle-periodic',
@@ -397,9 +395,4 @@ function changeSpeed(session: Session, by: -1 | 1): void {
 function toggleGuide(session: Session): void {
   preferences.setState((state) => ({ leftOpen: !state.leftOpen }));
   session.view.setState((state) => ({ sheet: state.sheet === 'guide' ? null : 'guide' }));
-}
-
-function toggleDock(session: Session): void {
-  preferences.setState((state) => ({ dockOpen: !state.dockOpen }));
-  session.view.setState((state) => ({ sheet: state.sheet === 'dock' ? null : 'dock' }));
 }

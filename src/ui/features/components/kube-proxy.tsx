@@ -2,7 +2,7 @@ import type { RunningComponent } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { showTab } from '../../session/view.ts';
+import { showTool } from '../../session/dock.ts';
 import { spaced, whenText } from '../panel/numbers.ts';
 import { Facts, Note, ObjectLink, Section, Sure } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
@@ -31,7 +31,7 @@ export function KubeProxy({ process }: { readonly process: RunningComponent<'kub
           ]}
         />
         <Note icon="info">{TEXT.proxyNote}</Note>
-        <Button small className={styles.more} onClick={() => showTab(session, 'rules')}>
+        <Button small className={styles.more} onClick={() => showTool(session, 'rules')}>
           {TEXT.showRules}
         </Button>
       </Section>

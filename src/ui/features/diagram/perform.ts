@@ -1,11 +1,12 @@
 import type { Action } from '../../../scene/kit/scene.ts';
 import { attempt } from '../../session/cluster.ts';
 import { showFindings } from '../../session/diagnosis/show-findings.ts';
+import { showTool } from '../../session/dock.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { goBackToStep } from '../../session/narration/chain.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn, switchCalls } from '../../session/users.ts';
-import { openView, setChoice, showTab } from '../../session/view.ts';
+import { openView, setChoice } from '../../session/view.ts';
 import { switchPower } from '../actions/power.ts';
 import { rulesStore } from '../rules/store.ts';
 
@@ -19,11 +20,11 @@ export function perform(session: Session, action: Action): void {
       view.setState({ dialog: action.do });
       break;
     case 'terminal':
-      showTab(session, 'terminal');
+      showTool(session, 'terminal');
       break;
     case 'show-rules':
       rulesStore(session).setState({ chosen: action.node, how: 'text', find: action.service });
-      showTab(session, 'rules');
+      showTool(session, 'rules');
       break;
     case 'power':
       switchPower(session, action.machine, action.isOn);

@@ -5,9 +5,10 @@ import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../own-app/shared/repositor
 import { chooseFile } from '../../kit/files.ts';
 import { isLessonText } from '../../kit/lesson-signs.ts';
 import { readTextFile } from '../../kit/read-file.ts';
+import { showTool } from '../../session/dock.ts';
 import { lessonSupport } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
-import { openEditorWith, showTab } from '../../session/view.ts';
+import { openEditorWith } from '../../session/view.ts';
 import { isComposeText } from '../coach/compose.ts';
 import { type FoundFile, openImport, repositoryOf, withProgress } from '../import/open.ts';
 import { loadRunText } from '../runs/runs.ts';
@@ -22,7 +23,7 @@ const MOST_RUN_BYTES = 8 * MOST_FILE_BYTES;
 export function openText(session: Session, text: string, title?: string): void {
   editorStore(session).setState({ problem: undefined });
   openEditorWith(session, text, title);
-  showTab(session, 'yaml');
+  showTool(session, 'editor');
 }
 
 /** Opens the files of a file input, which may be those of a folder. */
@@ -84,7 +85,7 @@ async function mark(session: Session, found: readonly FoundFile[]): Promise<void
 
 function refuse(session: Session, problem: string): void {
   editorStore(session).setState({ problem });
-  showTab(session, 'yaml');
+  showTool(session, 'editor');
 }
 
 /** A single file may also be homework, a saved run or a lesson. */

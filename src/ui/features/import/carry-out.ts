@@ -8,10 +8,10 @@ import { listsSecrets } from '../../../own-app/shared/dump-files.ts';
 import { MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
 import { TEXT } from '../../../own-app/wording/text.ts';
 import { attempt } from '../../session/cluster.ts';
-import { preferences } from '../../session/preferences.ts';
+import { putToolsAway, showTool } from '../../session/dock.ts';
 import type { Session } from '../../session/session.ts';
 import { mayShare, SHARE, sharing } from '../../session/sharing.ts';
-import { openEditorWith, openView, showTab } from '../../session/view.ts';
+import { openEditorWith, openView } from '../../session/view.ts';
 import { loadPicture } from '../../stage/Diagram.tsx';
 import { callImport } from './call.ts';
 import { destinationOf, isLoose, type Situation } from './destination.ts';
@@ -53,7 +53,7 @@ export async function carryOut(
 
 function show(session: Session, { namespaces, workloads, copy }: ImportPlan): void {
   // An app needs the room of the panels.
-  preferences.setState({ dockOpen: false });
+  putToolsAway(session);
   const { imported = [] } = session.view.getState();
   // Earlier imports would push this one out of sight.
   const earlier = imported.map((key) => splitKey(key).namespace).filter((one) => !namespaces.includes(one));
@@ -71,7 +71,7 @@ export function openInEditor(session: Session, { name, files }: Repository, { ma
   });
   closeImport(session);
   openEditorWith(session, documents.join('---\n'), name);
-  showTab(session, 'yaml');
+  showTool(session, 'editor');
 }
 
 /** Of a large repository, only the folders of what is chosen. */
@@ -84,7 +84,7 @@ export function copyToTerminal(session: Session, repository: Repository, { chose
     .filter(([path]) => isSmall || tops.includes('.') || tops.includes(path.split('/')[0] as string))
     .map(([path, text]) => [isLoose(repository) ? path : `${name}/${path}`, text]);
   closeImport(session);
-  showTab(session, 'terminal');
+  showTool(session, 'terminal');
   void attempt(session, { act: 'copyFiles', terminal: '1', files: Object.fromEntries(copied) });
   session.source.answerCommand?.('1');
 }

@@ -4,8 +4,8 @@ import { keyOf } from '../../../model/objects/keys.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
+import { showTool } from '../../session/dock.ts';
 import { pointsOut } from '../../session/point-out.ts';
-import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { CauseLine } from './CauseLine.tsx';
@@ -76,10 +76,10 @@ export function Why({ target, version, title = TEXT.why }: WhyProps) {
   );
 }
 
-/** Opens the tab of traces with this target. */
+/** Shows the trace of this target. */
 function showTrace(session: Session, target: ObjectRef | number): void {
-  preferences.setState({ dockOpen: true });
-  session.view.setState({ dockTab: 'trace', sheet: 'dock', traced: target });
+  session.view.setState({ traced: target });
+  showTool(session, 'trace');
 }
 
 /** What the line before spoke of, or the inspector shows anyway, is not named again. */

@@ -97,16 +97,10 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
   useLayoutEffect(() => {
     if (host.current === null || input.current === null) return;
     const keepsFocus = focuses.current && mayTakeFocus();
-    const giveFocusBack = noteFocus();
     const screen = new Screen(session, host.current, marked ? new RegExp(marked) : undefined, since);
     const line = new CommandLine(session, input.current, screen, setNote, isTouch ? setTyped : undefined);
     commandLine.current = line;
-    // The screen has taken the focus in order to draw its cursor.
     if (keepsFocus) input.current.focus();
-    else {
-      screen.xterm.blur();
-      giveFocusBack();
-    }
     line.typeText(takeTypedAhead(session));
     return () => {
       line.close();
@@ -176,17 +170,6 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
       )}
     </>
   );
-}
-
-/** Returns a function that puts the focus back where it is now. In a lab, that may be in the page around this frame. */
-function noteFocus(): () => void {
-  const page = (document.hasFocus() ? undefined : frameElement?.ownerDocument) ?? document;
-  let focused = page.activeElement as HTMLElement | null;
-  while (focused?.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement as HTMLElement;
-  return () => {
-    if (page !== document) page.defaultView?.focus();
-    focused?.focus({ preventScroll: true });
-  };
 }
 
 /** To the next columns of a wide table, and from its last ones back to the first. */

@@ -1,10 +1,10 @@
 import { Queue } from '../../../client/queue.ts';
 import type { TerminalAnswer } from '../../../model/channel/query.ts';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
+import { showTool } from '../../session/dock.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { showTab } from '../../session/view.ts';
 import { showTerminal, terminalsStore, type } from './terminals.ts';
 
 /** A line waits this long for the one that a click has run just before it, so that quick clicks share a terminal. */
@@ -43,7 +43,7 @@ async function runNow(session: Session, line: string): Promise<void> {
   showTerminal(session, free?.id);
   // In Present mode, a stop shows the command and its output by itself.
   const guide = guideOf(session);
-  if (!session.view.getState().presenting || !guide || guide.isHeld) showTab(session, 'terminal');
+  if (!session.view.getState().presenting || !guide || guide.isHeld) showTool(session, 'terminal');
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
 }

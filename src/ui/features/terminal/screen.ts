@@ -73,8 +73,8 @@ export class Screen {
       () => observer.disconnect(),
       scrollByTouch(xterm),
     ];
-    // It draws no cursor before it has had the focus once. From then on the keyboard belongs to the command line.
-    xterm.focus();
+    // It draws no cursor until it believes that it has had the focus. The keyboard belongs to the command line.
+    for (const type of ['focus', 'blur']) xterm.textarea?.dispatchEvent(new FocusEvent(type));
     xterm.textarea?.setAttribute('tabindex', '-1');
     fitIn();
     observer.observe(host);

@@ -1,13 +1,22 @@
+import { focusPrompt } from '../../kit/prompt.ts';
+import { showTool } from '../../session/dock.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 
 const PROMPT = '[data-prompt]';
 
+/** Shows the terminal, and gives its prompt the keyboard. */
+export function openTerminal(session: Session): void {
+  keepKeysForTerminal(session);
+  showTool(session, 'terminal');
+  focusPrompt();
+}
+
 /**
  * A terminal that has just been opened may need a moment to appear. What is typed until then is meant for it, and must
  * not be taken for the page's shortcuts.
  */
-export function keepKeysForTerminal(session: Session): void {
+function keepKeysForTerminal(session: Session): void {
   if (document.querySelector(PROMPT)) return;
   const listening = new AbortController();
   const options = { capture: true, signal: listening.signal };
@@ -24,8 +33,7 @@ export function keepKeysForTerminal(session: Session): void {
     event.stopPropagation();
   };
   const handOver = ({ target }: Event): void => {
-    // xterm.js has the focus for an instant while it is set up.
-    if (!(target instanceof Element) || target.closest('.xterm')) return;
+    if (!(target instanceof Element)) return;
     listening.abort();
     if (target.matches(PROMPT) && typed !== '') typedAheadOf(session).text = typed;
   };

@@ -18,10 +18,10 @@ import { SetbackError } from '../../../model/steps/setback.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { isLessonText } from '../../kit/lesson-signs.ts';
 import { readTextFile } from '../../kit/read-file.ts';
+import { showTool } from '../../session/dock.ts';
 import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
-import { showTab } from '../../session/view.ts';
 import { type BackgroundEngine, openBackgroundEngine } from '../player/background.ts';
 import { openLesson } from '../player/runner.ts';
 import { lessonOrLastText, releasedTextsOf } from '../player/source.ts';
@@ -228,6 +228,6 @@ export async function openRow(session: Session, { work, file, grade }: Row): Pro
   }
   session.view.setState({ dialog: null });
   preferences.setState({ leftOpen: true });
-  showTab(session, 'terminal');
+  showTool(session, 'terminal');
   markingStore(session).setState({ shown: { file, run: session.mirror.run } });
 }

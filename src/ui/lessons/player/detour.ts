@@ -4,8 +4,8 @@ import { Queue } from '../../../client/queue.ts';
 import type { DetourStart } from '../../../model/protocol/detour.ts';
 import { unservedBy } from '../../../model/traffic/tallies.ts';
 import { stepperOf } from '../../session/calls.ts';
+import { putToolsAway } from '../../session/dock.ts';
 import { perSession } from '../../session/per-session.ts';
-import { preferences } from '../../session/preferences.ts';
 import { hasReaderPaused, noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
@@ -55,7 +55,7 @@ export const endDetour = (session: Session): Promise<void> =>
   queueOf(session).add(async () => {
     const { detour } = detourStore(session).getState();
     if (detour === undefined) return;
-    preferences.setState({ dockOpen: false });
+    putToolsAway(session);
     session.view.setState({ selection: null, sheet: null, connecting: null, refusal: null });
     session.source.detour?.({ do: 'return', to: detour.start });
     await resumeLesson(session, detour.held);

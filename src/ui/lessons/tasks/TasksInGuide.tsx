@@ -6,7 +6,7 @@ import { runInTerminal } from '../../features/terminal/run.ts';
 import { Button } from '../../kit/Button.tsx';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { showTab } from '../../session/view.ts';
+import { showTool } from '../../session/dock.ts';
 import { restartStop } from '../player/runner.ts';
 import { stopOf } from '../player/store.ts';
 import { useLesson } from '../player/use-lesson.ts';
@@ -43,7 +43,7 @@ export function TaskTools({ stop, children }: { readonly stop: Stop; readonly ch
   const files = listed(editedIn(stop));
   const edit = (): void => {
     session.view.setState({ editorText: null });
-    showTab(session, 'yaml');
+    showTool(session, 'editor');
   };
   return (
     <div className={styles.tools}>
@@ -52,7 +52,7 @@ export function TaskTools({ stop, children }: { readonly stop: Stop; readonly ch
           {TEXT.file.edit(files)}
         </Button>
       )}
-      <Button small onClick={() => showTab(session, 'terminal')}>
+      <Button small onClick={() => showTool(session, 'terminal')}>
         {TEXT.terminal}
       </Button>
       {request !== undefined && (

@@ -3,7 +3,7 @@ import type { Selection } from '../../../model/state/selection.ts';
 import { terminalsStore } from '../../features/terminal/terminals.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
-import { preferences } from '../../session/preferences.ts';
+import { soleTool } from '../../session/dock-state.ts';
 import type { Session } from '../../session/session.ts';
 import type { View } from '../../session/view.ts';
 import { isAsking } from '../player/standing.ts';
@@ -84,7 +84,7 @@ export function sceneNow(session: Session): TeachersScreen {
   const lead = state.isHeld ? undefined : sentenceOf(state)?.replaceAll('`', '');
   const stop = state.isHeld ? undefined : stopOf(state);
   const { isBlank, spot } = wallStore(session).getState();
-  const { selection, dockTab, address, choices } = session.view.getState();
+  const { selection, dock, address, choices } = session.view.getState();
   return {
     title: state.lesson?.title,
     isDetour: state.isHeld,
@@ -97,9 +97,6 @@ export function sceneNow(session: Session): TeachersScreen {
     camera: session.camera.getState().shown,
     spot,
     isBlank,
-    terminal:
-      preferences.getState().dockOpen && dockTab === 'terminal'
-        ? terminalsStore(session).getState().current
-        : undefined,
+    terminal: soleTool(dock) === 'terminal' ? terminalsStore(session).getState().current : undefined,
   };
 }

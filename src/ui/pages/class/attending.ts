@@ -63,8 +63,8 @@ export async function attend(session: Session, link: URLSearchParams): Promise<v
   // Whoever acts, or asks for something that only the whole page has, has begun to explore.
   session.playback.subscribe(({ led }, before) => led === undefined && before.led !== undefined && explore(session));
   session.view.subscribe(
-    ({ dialog, sheet }, before) =>
-      (dialog !== null || (sheet === 'dock' && before.sheet !== sheet)) && explore(session),
+    ({ dialog, dock }, before) =>
+      (dialog !== null || (dock !== before.dock && dock.isArranged && dock.isOpen)) && explore(session),
   );
 }
 

@@ -1,8 +1,12 @@
 import { lazy, type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { drawsMap, isIdea } from '../../../model/view-addresses.ts';
+import { isIdea } from '../../../model/view-addresses.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
+import { SolePane } from '../../features/dock/Dock.tsx';
+import { type Tools, ToolsContext } from '../../features/dock/tools.ts';
+import { USUAL_TOOLS } from '../../features/dock/usual-tools.tsx';
+import { Workbench } from '../../features/dock/Workbench.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { OpenHealth } from '../../features/health/Health.tsx';
 import { CommandNote } from '../../features/selection/CommandNote.tsx';
@@ -12,26 +16,23 @@ import { Button } from '../../kit/Button.tsx';
 import { Drawer } from '../../kit/Drawer.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
-import { Handle } from '../../kit/Handle.tsx';
+import { Split } from '../../kit/Split.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
-import { MEDIUM, PHONE, useMedia, WIDE, WIDE_AND_LOW, WIDE_AND_LOWER } from '../../kit/use-media.ts';
-import { useSize } from '../../kit/use-size.ts';
+import { MEDIUM, PHONE, useMedia } from '../../kit/use-media.ts';
 import { LESSON_SUPPORT } from '../../lessons/guide/support.ts';
 import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { useSession } from '../../session/context.ts';
+import { restoreDock, setUpDock } from '../../session/dock.ts';
 import { guideStore, supportLessons } from '../../session/guide.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, useDrawnView, usePast, usePreferences, useView } from '../../session/selectors.ts';
-import type { Panels } from '../../stage/Diagram.tsx';
+import { useComparison, usePast, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
 import { BottomBar } from './bars/BottomBar.tsx';
 import { TopBar, WIDE_BAR } from './bars/TopBar.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
-import { Dock, DockOnPhone } from './parts/Dock.tsx';
-import { closeDetails, useDetailsOver, useIsMapSteady, useShowsDetails } from './parts/details.ts';
+import { closeDetails, useShowsDetails } from './parts/details.ts';
 import { EndsDifferently, Notices } from './parts/Notices.tsx';
-import { useOverMap } from './parts/over-map.ts';
 import { TEXT } from './parts/text.ts';
 import { useSelectionMenu } from './parts/use-selection-menu.tsx';
 
@@ -49,6 +50,9 @@ const Furniture = lazy(() => import('../learn/stop/Furniture.tsx'));
 const LinkPicture = lazy(() => import('./parts/LinkPicture.tsx'));
 const Compare = lazy(() => import('../../features/compare/Compare.tsx'));
 
+const TOOLS: Tools = { ...USUAL_TOOLS, editor: lazy(() => import('./parts/YamlPanel.tsx')) };
+const LEAST_DETAILS = 300;
+
 /** The whole page; the embed and the presenter are other arrangements of the same parts. */
 export function App({ addressProblems }: { readonly addressProblems: readonly string[] }) {
   const session = useSession();
@@ -64,9 +68,12 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const isBrisk = usePreferences((state) => state.resultsFirst) && isFreePlay;
   useEffect(() => session.source.freePlay?.(!hasLesson, isBrisk), [session, hasLesson, isBrisk]);
   useLayoutEffect(() => session.view.setState({ isFreePlay }), [session, isFreePlay]);
+  // The picture of an idea needs the whole window, and a phone's tools would take the map's place.
+  const wantsTools = useView(({ address }) => !isIdea(address)) && isFreePlay && !isPhone;
+  useLayoutEffect(() => setUpDock(session, wantsTools), [session, wantsTools]);
   if (isPresenting) {
     return (
-      <>
+      <ToolsContext value={TOOLS}>
         <Late>
           <Presenter comparison={<Stage />} below={<Below />} details={<Details />} />
         </Late>
@@ -78,7 +85,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
         <Boundary isFloating>
           <Explanation />
         </Boundary>
-      </>
+      </ToolsContext>
     );
   }
   const notices = (
@@ -89,16 +96,21 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
       </Notices>
     </Boundary>
   );
+  const bar = (
+    <Boundary>
+      <BottomBar hasLesson={hasLesson} hasTasks={hasTasks} />
+    </Boundary>
+  );
   return (
     <div className={styles.page}>
       <Boundary>
         <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={notices} />
       </Boundary>
       <Boundary isFloating>{isPhone && hasTasks && <TaskOnPhone />}</Boundary>
-      {isPhone ? <OnPhone hasTasks={hasTasks} /> : <OnDesk showsGuide={showsGuide} />}
-      <Boundary>
-        <BottomBar hasLesson={hasLesson} hasTasks={hasTasks} />
-      </Boundary>
+      <ToolsContext value={TOOLS}>
+        {isPhone ? <OnPhone hasTasks={hasTasks} /> : <OnDesk showsGuide={showsGuide} bar={bar} />}
+      </ToolsContext>
+      {isPhone && bar}
       <Dialogs />
       <LateContextMenu />
       <Boundary isFloating>
@@ -118,66 +130,23 @@ function useShowsGuide(): 'column' | 'over' | undefined {
   const sheet = useView((state) => state.sheet);
   // Two diagrams need the room.
   const isComparing = useComparison((state) => state.what !== null);
-  const isDockBeside = useIsDockBeside();
   if (!useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson)) return undefined;
-  if (isMedium && !isComparing && !isDockBeside) return isOpen ? 'column' : undefined;
+  if (isMedium && !isComparing) return isOpen ? 'column' : undefined;
   return sheet === 'guide' ? 'over' : undefined;
 }
 
-const WIDE_FOR_MAP = '(min-width: 1400px)';
-
-/** Whether the open panel stands beside the diagram. A map can be laid out for a lower room than the picture of an idea. */
-function useIsDockBeside(): boolean {
-  const isOpen = usePreferences((state) => state.dockOpen);
-  const showsIdea = useView(({ address }) => isIdea(address));
-  // It would take the place of the guide, which has the lesson's tasks and marks them.
-  const hasLesson = useLesson(({ lesson }) => lesson !== undefined);
-  // A program needs the full height of any window.
-  const hasCode = useView(({ editorText }) => editorText?.text.includes('controller.js') === true);
-  const showsMap = drawsMap(useDrawnView());
-  const isSteady = useIsMapSteady();
-  const forOthers = showsMap ? `${WIDE_AND_LOWER}, ${WIDE_FOR_MAP}` : WIDE_AND_LOWER;
-  const hasRoom = useMedia(showsIdea && hasCode ? WIDE : showsIdea ? WIDE_AND_LOW : forOthers);
-  return hasRoom && isOpen && !hasLesson && !isSteady;
+interface OnDeskProps {
+  readonly showsGuide: 'column' | 'over' | undefined;
+  readonly bar: ReactNode;
 }
 
-function OnDesk({ showsGuide }: { readonly showsGuide: 'column' | 'over' | undefined }) {
-  const isDockBeside = useIsDockBeside();
-  const over = useDetailsOver();
-  const work = useRef<HTMLDivElement>(null);
-  const size = useSize(work);
-  const fullHeight = useIsMapSteady() ? size?.height : undefined;
-  const detailsWidth = usePreferences((state) => state.inspectorWidth);
-  const [overMap, onPlace] = useOverMap(size);
-  const isStacked = isDockBeside || (overMap !== undefined && over === 'left');
-  const hidden = useShowsDetails() && !isStacked ? Math.min(detailsWidth, (size?.width ?? 0) / 2) : 0;
-  // A menu needs some room, even beside a panel that was dragged across the map.
-  const underPanel = overMap ? Math.min(overMap.left + overMap.width, (size?.width ?? 0) / 2) : 0;
-  const [left, right] = over === 'left' ? [Math.max(hidden, underPanel), 0] : [underPanel, hidden];
-  useRoomForEditor(overMap !== undefined);
-  // The keys keep both mounted when they change places.
-  const picture = (
-    <div key="picture" className={styles.upper}>
-      <main className={styles.middle}>
-        <EndsDifferently />
-        <Stage panels={fullHeight === undefined ? undefined : { fullHeight, left, right, onPlace }} />
-        <Below />
-      </main>
-      {!isStacked && <Details over={over} />}
-    </div>
-  );
-  const panel = (
-    <div
-      key="panel"
-      className={overMap ? `${styles.panel} ${styles.overMap}` : styles.panel}
-      style={overMap && { left: overMap.left, bottom: overMap.foot, width: overMap.width }}
-    >
-      <Boundary>
-        <Dock isBeside={isDockBeside} sharedHeight={fullHeight} over={overMap} hasTabs />
-      </Boundary>
-      {isStacked && <Details isStacked />}
-    </div>
-  );
+function OnDesk({ showsGuide, bar }: OnDeskProps) {
+  const session = useSession();
+  const showsDetails = useShowsDetails();
+  const width = usePreferences((state) => state.inspectorWidth);
+  const showsHealth = useView(({ sheet }) => sheet === 'health');
+  // The findings are asked for in the top bar, which a maximised pane leaves in sight.
+  useEffect(() => (showsHealth ? restoreDock(session) : undefined), [session, showsHealth]);
   return (
     <div className={styles.columns}>
       {showsGuide !== undefined && (
@@ -192,36 +161,32 @@ function OnDesk({ showsGuide }: { readonly showsGuide: 'column' | 'over' | undef
           </Boundary>
         </aside>
       )}
-      <div ref={work} className={isDockBeside ? `${styles.work} ${styles.beside}` : styles.work}>
-        {isDockBeside ? [panel, picture] : [picture, panel]}
-      </div>
+      <Workbench bar={bar}>
+        <Split
+          edge="right"
+          pane={showsDetails && <Details />}
+          label={TEXT.resizeInspector}
+          size={width}
+          least={LEAST_DETAILS}
+          leastLeft="35%"
+          onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
+        >
+          <main className={styles.middle}>
+            <EndsDifferently />
+            <Stage />
+            <Below />
+          </main>
+        </Split>
+      </Workbench>
     </div>
   );
 }
 
-/** Over the map, the details would take half of the editor's height, so they close when it opens or gets a new text. */
-function useRoomForEditor(isOverMap: boolean): void {
-  const { view } = useSession();
-  const text = useView(({ editorText }) => editorText?.seq);
-  const isDockOpen = usePreferences(({ dockOpen }) => dockOpen);
-  const isOpen = useView(({ dockTab }) => dockTab === 'yaml') && isDockOpen;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text is a reason to close them, and another view is none.
-  useEffect(() => {
-    if (isOverMap && isOpen)
-      view.setState(({ sheet }) => ({ selection: null, sheet: sheet === 'health' ? null : sheet }));
-  }, [view, isOpen, text]);
-}
-
-const LEAST_WIDTH = 300;
-const MOST_WIDTH = 720;
-const OVER = { left: styles.overLeft, right: styles.overRight };
-
 /** What is selected, or the cluster's health; it comes and goes with that. */
-function Details({ over, isStacked }: { readonly over?: keyof typeof OVER; readonly isStacked?: boolean }) {
+function Details() {
   const session = useSession();
   const isShown = useShowsDetails();
   const showsHealth = useView(({ sheet }) => sheet === 'health');
-  const width = usePreferences((state) => state.inspectorWidth);
   const scrolled = useRef<HTMLDivElement>(null);
   useEffect(
     () =>
@@ -230,22 +195,7 @@ function Details({ over, isStacked }: { readonly over?: keyof typeof OVER; reado
   );
   if (!isShown) return null;
   return (
-    <aside
-      className={over ? `${styles.right} ${styles.over} ${OVER[over]}` : styles.right}
-      aria-label={TEXT.inspector}
-      data-findings={showsHealth || undefined}
-      style={isStacked ? undefined : { width: `${width / 16}rem` }}
-    >
-      {!isStacked && (
-        <Handle
-          edge={over === 'left' ? 'right' : 'left'}
-          label={TEXT.resizeInspector}
-          size={width}
-          least={LEAST_WIDTH}
-          most={MOST_WIDTH}
-          onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
-        />
-      )}
+    <aside className={styles.right} aria-label={TEXT.inspector}>
       <Button
         className={styles.closeRight}
         small
@@ -262,7 +212,7 @@ function Details({ over, isStacked }: { readonly over?: keyof typeof OVER; reado
 }
 
 /** The diagram, or two of them. */
-function Stage({ panels }: { readonly panels?: Panels }) {
+function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
   const hasBreadcrumb = !useMedia(WIDE_BAR);
   const menu = useSelectionMenu();
@@ -277,7 +227,6 @@ function Stage({ panels }: { readonly panels?: Panels }) {
             hasBreadcrumb={hasBreadcrumb}
             hasWords={false}
             beside={menu}
-            panels={panels}
             renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}
           />
         )}
@@ -300,13 +249,10 @@ function OnPhone({ hasTasks }: { readonly hasTasks: boolean }): ReactNode {
   const showsDetails = useShowsDetails();
   const closeDrawer = (): void => session.view.setState({ sheet: null, selection: null });
   const shown = sheet ?? (showsDetails ? 'inspector' : null);
-  const main = useRef<HTMLElement>(null);
-  const size = useSize(main);
-  const isSteady = useIsMapSteady();
   return (
-    <main ref={main} className={styles.middle}>
+    <main className={styles.middle}>
       <EndsDifferently />
-      <Stage panels={isSteady && size ? { fullHeight: size.height, left: 0, right: 0 } : undefined} />
+      <Stage />
       <Below />
       {shown === 'guide' && hasLesson && (
         <Drawer
@@ -327,7 +273,11 @@ function OnPhone({ hasTasks }: { readonly hasTasks: boolean }): ReactNode {
           <LateInspector />
         </Drawer>
       )}
-      {shown === 'dock' && <DockOnPhone />}
+      {shown === 'dock' && (
+        <div className={styles.inPlace}>
+          <SolePane />
+        </div>
+      )}
     </main>
   );
 }

@@ -1,5 +1,6 @@
 import { lazy, type ReactNode } from 'react';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { OpenDock } from '../../../features/dock/OpenDock.tsx';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -47,6 +48,7 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
           />
         </div>
         <div className={styles.onwards}>
+          <OpenDock />
           <HowItHappened />
           <Boundary isFloating>
             <NextThing hasLesson={hasLesson} />

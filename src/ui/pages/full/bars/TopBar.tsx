@@ -5,7 +5,6 @@ import { ActionButton } from '../../../features/actions/ActionButton.tsx';
 import { LABELS } from '../../../features/actions/labels.ts';
 import { addItems } from '../../../features/free-play/add-items.ts';
 import { Health } from '../../../features/health/Health.tsx';
-import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
 import { Icon } from '../../../kit/icons.tsx';
@@ -16,10 +15,10 @@ import { offerOf } from '../../../kit/offer.ts';
 import { MEDIUM, PHONE, useMedia } from '../../../kit/use-media.ts';
 import { ClassButton } from '../../../lessons/teach/ClassButton.tsx';
 import { useSession } from '../../../session/context.ts';
-import { useFaults, useIsOpening, usePlannedFaults, usePreferences, useView } from '../../../session/selectors.ts';
+import { useFaults, useIsOpening, usePlannedFaults, useView } from '../../../session/selectors.ts';
 import { Breadcrumb } from '../../../stage/Diagram.tsx';
 import { TEXT } from '../parts/text.ts';
-import { compactItems, orreryItems, shareItems, showItems, togglePanel } from './menus.ts';
+import { compactItems, orreryItems, shareItems, showItems } from './menus.ts';
 import styles from './TopBar.module.css';
 
 /** In a narrower window the breadcrumb stands on the stage, and notices have a row of their own. */
@@ -122,8 +121,6 @@ function Break(): ReactNode {
 
 function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
   const session = useSession();
-  const isOpen = usePreferences((state) => state.dockOpen);
-  const isTerminal = useView((state) => state.dockTab === 'terminal');
   return (
     <>
       {showsGuide !== undefined && (
@@ -131,9 +128,6 @@ function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
           {TEXT.guide}
         </ActionButton>
       )}
-      <Button look="word" aria-expanded={isOpen && isTerminal} onClick={() => togglePanel(session, 'terminal')}>
-        {TEXT.tabs.terminal}
-      </Button>
       <ActionButton id="search" look="word" icon="search" iconOnly />
       <MenuButton label={TEXT.share} className={styles.word} align="end" items={() => shareItems(session)}>
         {TEXT.share}

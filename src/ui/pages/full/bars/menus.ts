@@ -4,26 +4,30 @@ import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { SITE, sitePages } from '../../../../words/site-pages.ts';
 import { actionItems, runAction } from '../../../features/actions/actions.ts';
+import { chooseTool } from '../../../features/dock/choose.ts';
+import { TEXT as DOCK } from '../../../features/dock/text.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { siteHas } from '../../../kit/site-parts.ts';
-import { PHONE } from '../../../kit/use-media.ts';
+import { closeTool, isInSight, showTool } from '../../../session/dock.ts';
 import { leaveForFreePlay } from '../../../session/follow-calls.ts';
 import { hasLesson } from '../../../session/guide.ts';
 import { preferences, THEMES } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { closePanel, type DockTab, openView, showTab } from '../../../session/view.ts';
+import { openView } from '../../../session/view.ts';
 import { layerItems, VIEW_TITLES, zoomItems } from '../../../stage/Diagram.tsx';
 import { TEXT } from '../parts/text.ts';
 
 const SHARING = ['copy-link', 'download-yaml', 'copy-embed', 'export', 'save-run', 'class'];
 
-const PANEL_KEYS: Readonly<Record<DockTab, string | undefined>> = {
+const TOOL_KEYS = {
   terminal: '`',
-  yaml: 'y',
-  events: 'e',
+  editor: 'y',
+  browser: undefined,
+  steps: undefined,
   messages: 'm',
-  rules: 'r',
   trace: undefined,
+  events: 'e',
+  rules: 'r',
 };
 
 const under = (group: string, items: readonly MenuItem[]): MenuItem[] => items.map((item) => ({ ...item, group }));
@@ -89,26 +93,31 @@ export const compactItems = (session: Session): MenuItem[] => [
   ...showItems(session),
 ];
 
-export function togglePanel(session: Session, tab: DockTab): void {
-  if (isShown(session, tab)) closePanel(session);
-  else if (tab === 'terminal') runAction(session, 'tab-terminal');
-  else showTab(session, tab);
-}
+type Shown = keyof typeof TOOL_KEYS;
 
-function isShown({ view }: Session, tab: DockTab): boolean {
-  const { dockTab, sheet } = view.getState();
-  return dockTab === tab && (matchMedia(PHONE).matches ? sheet === 'dock' : preferences.getState().dockOpen);
+function toolItem(session: Session, shown: Shown): MenuItem {
+  const view = session.view.getState();
+  const isSide = shown === 'messages' || shown === 'trace';
+  const tool = isSide ? 'steps' : shown;
+  const isAtSide = tool !== 'steps' || view.dock.steps === (isSide ? shown : 'main');
+  const checked = isInSight(view, tool) && isAtSide;
+  const show = (): void => {
+    if (isSide) showTool(session, shown);
+    else if (shown === 'steps') showTool(session, 'main');
+    else chooseTool(session, shown);
+  };
+  return {
+    id: `panel ${shown}`,
+    label: isSide ? TEXT.stepsSides[shown] : DOCK.tools[shown],
+    keyHint: TOOL_KEYS[shown],
+    isToggle: true,
+    checked,
+    run: checked ? () => closeTool(session, tool) : show,
+  };
 }
 
 const panelItems = (session: Session): MenuItem[] =>
-  (Object.keys(PANEL_KEYS) as DockTab[]).map((tab) => ({
-    id: `panel ${tab}`,
-    label: TEXT.tabs[tab],
-    keyHint: PANEL_KEYS[tab],
-    isToggle: true,
-    checked: isShown(session, tab),
-    run: () => togglePanel(session, tab),
-  }));
+  (Object.keys(TOOL_KEYS) as Shown[]).map((shown) => toolItem(session, shown));
 
 function appsItem(session: Session): MenuItem {
   const { address, map = 'map' } = session.view.getState();

@@ -9,8 +9,8 @@ import { TaskTools } from '../../../lessons/tasks/TasksInGuide.tsx';
 import { TEXT } from '../../../lessons/tasks/text.ts';
 import { useMarking } from '../../../lessons/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
+import { closeDock } from '../../../session/dock.ts';
 import { useView } from '../../../session/selectors.ts';
-import { closePanel } from '../../../session/view.ts';
 import styles from './TaskOnPhone.module.css';
 
 /** Marks the present stop's tasks. While the guide is closed, it shows the open one above the picture or the panel. */
@@ -21,7 +21,7 @@ export default function TaskOnPhone(): ReactNode {
   const sheet = useView((state) => state.sheet);
   useMarking();
   useVisibleRoom(useRef(document.documentElement));
-  useChangingLines(() => closePanel(session));
+  useChangingLines(() => closeDock(session));
   if (stop?.tasks === undefined || sheet === 'guide') return null;
   const all = stop.tasks.length;
   return (

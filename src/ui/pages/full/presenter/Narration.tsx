@@ -11,7 +11,8 @@ import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import { isPictureOfDetour } from '../../../lessons/player/stop-view.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { usePreferences, useView } from '../../../session/selectors.ts';
+import { soleTool } from '../../../session/dock-state.ts';
+import { useView } from '../../../session/selectors.ts';
 import { hasNextBeat } from '../../../session/story.ts';
 import { useSaid } from '../../../stage/Diagram.tsx';
 import { CustomersBeside } from './Customers.tsx';
@@ -42,8 +43,8 @@ export function Narration(): ReactNode {
     ignoresPicture: isKept,
     isRead,
   });
-  const hasDock = usePreferences(({ dockOpen }) => dockOpen);
-  const hasTerminal = useView(({ dockTab }) => dockTab === 'terminal') && hasDock;
+  const hasDock = useView(({ dock }) => dock.isOpen);
+  const hasTerminal = useView(({ dock }) => soleTool(dock) === 'terminal');
   const isDone = useStrip(isTerminalDone);
   const isWhole = (said.voice === 'answer' || said.voice === 'finding') && (isDone || !hasTerminal);
   const room = [hasDock, hasTerminal, isWhole, isKept].join();

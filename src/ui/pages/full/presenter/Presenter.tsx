@@ -1,5 +1,6 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { SolePane } from '../../../features/dock/Dock.tsx';
 import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { followEngine, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { keepWholeCopyQuietly } from '../../../kit/offline/whole-copy.tsx';
@@ -13,10 +14,11 @@ import { Spotlight } from '../../../lessons/teach/Spotlight.tsx';
 import { experimentNow } from '../../../lessons/teach/scene.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
 import { useSession } from '../../../session/context.ts';
+import { putToolsAway } from '../../../session/dock.ts';
+import { soleTool } from '../../../session/dock-state.ts';
 import { preferences } from '../../../session/preferences.ts';
-import { useComparison, useMirror, usePreferences, useView } from '../../../session/selectors.ts';
+import { useComparison, useMirror, useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
-import { Dock } from '../parts/Dock.tsx';
 import { Notices } from '../parts/Notices.tsx';
 import { Bar } from './Bar.tsx';
 import { ComingHead, Head } from './Head.tsx';
@@ -59,8 +61,8 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const page = coming ? undefined : current.page;
   const showsStops = useView((state) => state.dialog === 'stops');
   const isComparing = useComparison((state) => state.what !== null);
-  const isTerminal = useView(({ dockTab }) => dockTab === 'terminal');
-  const hasTerminal = usePreferences(({ dockOpen }) => dockOpen) && isTerminal;
+  const shownTool = useView(({ dock }) => soleTool(dock));
+  const hasTerminal = shownTool === 'terminal';
   useMarking(isAsking(lesson));
   useRehearsal();
   useLayoutEffect(() => clearWall(session), [session]);
@@ -116,7 +118,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
           {spot !== undefined && <Spotlight part={spot} />}
           {tool === 'pen' && <Pen />}
         </div>
-        <div className={styles.dock}>{!isTerminal && <Dock isBeside />}</div>
+        <div className={styles.dock}>{shownTool !== undefined && !hasTerminal && <SolePane />}</div>
         {details}
         {!live && <Bar />}
       </div>
@@ -139,7 +141,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
 function useShownStop(): ShownStop {
   const session = useSession();
   const { mirror } = session;
-  usePreferences(({ dockOpen }) => dockOpen);
+  useView(({ dock }) => dock.isOpen);
   useStore(terminalsStore(session), ({ shown }) => shown?.text);
   useMirror('frame', () => mirror.marks.findLast(({ at }) => at <= mirror.now)?.at);
   return shownStop(session);
@@ -148,17 +150,20 @@ function useShownStop(): ShownStop {
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
 function clearWall(session: Session): () => void {
   const { dataset } = document.documentElement;
-  const { dockOpen, detailsOpen } = preferences.getState();
+  const { detailsOpen } = preferences.getState();
+  const { dock } = session.view.getState();
   const lesson = lessonStore(session);
   if (lesson.getState().lesson) lesson.setState({ saysOnStage: false });
   dataset.presenting = '';
-  preferences.setState({ dockOpen: false, detailsOpen: false });
+  preferences.setState({ detailsOpen: false });
+  putToolsAway(session);
   session.view.setState({ selection: null, sheet: null });
   return () => {
     delete dataset.presenting;
     setBlank(session, false);
     wallStore(session).setState({ tool: undefined, spot: undefined });
-    preferences.setState({ dockOpen, detailsOpen });
+    preferences.setState({ detailsOpen });
+    session.view.setState({ dock: { ...dock, takesKeyboard: false } });
     if (lesson.getState().lesson) lesson.setState({ saysOnStage: true });
   };
 }

@@ -10,7 +10,7 @@ import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts
 import { isPictureOfDetour, keepsPicture, narrowingOf } from '../../../lessons/player/stop-view.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { usePreferences, useView } from '../../../session/selectors.ts';
+import { useView } from '../../../session/selectors.ts';
 import { KeepCrop, useCrop } from '../../learn/stop/crop.ts';
 import { useSelectionMenu } from '../parts/use-selection-menu.tsx';
 import { isLive } from './what-if.ts';
@@ -28,7 +28,7 @@ export function StopStage({ stop }: { readonly stop: Stop | undefined }) {
   const crop = useCrop();
   const address = useView((state) => state.address);
   const isKept = useLesson((state) => isPictureOfDetour(state, address));
-  const mayShrink = usePreferences(({ dockOpen }) => dockOpen) || isLivePlay;
+  const mayShrink = useView(({ dock }) => dock.isOpen) || isLivePlay;
   const { colours } = useStore(colourStore(session));
   useEffect(() => {
     // In a detour a click on a pod offers its actions, so the picture's own controls stay off.

@@ -1,6 +1,7 @@
 import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
+import { ToolBody } from '../../../features/dock/Pane.tsx';
+import { TEXT } from '../../../features/dock/text.ts';
 import { useSession } from '../../../session/context.ts';
-import { Dock } from '../parts/Dock.tsx';
 import { rowsNow, useStrip, wantTerminal } from './strip.ts';
 import styles from './TerminalStrip.module.css';
 
@@ -20,7 +21,9 @@ export function TerminalStrip(): ReactNode {
       onKeyDownCapture={({ key }) => key === 'ArrowUp' && want()}
     >
       <div className={styles.grown}>
-        <Dock isBeside />
+        <section aria-label={TEXT.tools.terminal}>
+          <ToolBody tool="terminal" />
+        </section>
       </div>
     </div>
   );

@@ -11,7 +11,6 @@ import { type LessonState, lessonStore, stopOf } from '../../../lessons/player/s
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { countsOf, questionNow } from '../../../lessons/teach/scene.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
-import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { allRowsOf, changeIn, inPages, isBrief, onlyConfirms, type Row, rowsOf, typedLines } from './output.ts';
 
@@ -94,7 +93,7 @@ function pagesOf(session: Session, current: Pick<ShownStop, 'stop' | 'rows' | 'e
   const isOwn = typedPages > 0;
   if (stop === undefined) return ['picture'];
   // An open terminal shows the output itself.
-  const isLong = !isBrief(rows) && !(isOwn && preferences.getState().dockOpen);
+  const isLong = !isBrief(rows) && !(isOwn && session.view.getState().dock.isOpen);
   const output = Array<Page>(Math.max(1, typedPages)).fill('output');
   if (isOwn && !stop.tasks) {
     const own: Page[] = isLong && !onlyConfirms(rows) ? [...output, 'picture'] : ['picture'];

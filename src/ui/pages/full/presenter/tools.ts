@@ -9,11 +9,13 @@ import { lessonStore } from '../../../lessons/player/store.ts';
 import { MOVE_KEYS } from '../../../lessons/teach/notes-line.ts';
 import { type Wall, wallStore } from '../../../lessons/teach/wall.ts';
 import { dismissedStore } from '../../../session/dismissed-menu.ts';
+import { closeDock } from '../../../session/dock.ts';
+import { soleTool } from '../../../session/dock-state.ts';
 import { leaveView } from '../../../session/inside.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { closePanel, select } from '../../../session/view.ts';
+import { select } from '../../../session/view.ts';
 import { closeDetails } from '../parts/details.ts';
 import { changeToMap } from './detour-picture.ts';
 import { toggleRules } from './layers.ts';
@@ -35,8 +37,7 @@ const take = (session: Session, tool: Wall['tool']): void =>
   wallStore(session).setState((now) => ({ tool: now.tool === tool ? undefined : tool, spot: undefined }));
 
 export function toggleTerminal(session: Session): void {
-  if (preferences.getState().dockOpen && session.view.getState().dockTab === 'terminal')
-    preferences.setState({ dockOpen: false });
+  if (soleTool(session.view.getState().dock) === 'terminal') closeDock(session);
   else {
     select(session, null);
     runAction(session, 'tab-terminal');
@@ -81,16 +82,16 @@ export const TOOLS: readonly Tool[] = [
 
 /** What Escape puts away before it leaves the presentation. */
 function topmost(session: Session): (() => void) | undefined {
-  const { selection, dialog, contextMenu, connecting, address, sheet } = session.view.getState();
+  const { selection, dialog, contextMenu, connecting, address, sheet, dock } = session.view.getState();
   if (wallStore(session).getState().isBlank) return () => setBlank(session, false);
   if (wallStore(session).getState().tool !== undefined) return () => take(session, undefined);
   const clear = (): void => runAction(session, 'clear-selection');
   if (dialog ?? contextMenu ?? connecting ?? drawingStore(session).getState().form) return clear;
-  const { dockOpen, detailsOpen } = preferences.getState();
+  const { detailsOpen } = preferences.getState();
   // Once its menu has been used, a selection is nothing that the room would see close.
   const isOffered = selection !== null && (detailsOpen || selection !== dismissedStore(session).getState().selection);
   if (isOffered || sheet === 'inspector' || sheet === 'health') return () => closeDetails(session);
-  if (dockOpen) return () => closePanel(session);
+  if (dock.isOpen) return () => closeDock(session);
   const state = lessonStore(session).getState();
   if (isInCloseUp(session)) return () => leaveView(session);
   if (state.isHeld) return () => void endDetour(session);

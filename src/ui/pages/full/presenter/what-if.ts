@@ -3,7 +3,6 @@ import { isIdea } from '../../../../model/view-addresses.ts';
 import { beginDetour, endDetour } from '../../../lessons/player/detour.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { type LessonState, lessonStore, stopOf } from '../../../lessons/player/store.ts';
-import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { watchPictures } from './detour-picture.ts';
 
@@ -15,7 +14,8 @@ function asksForActs(session: Session): boolean {
   const state = lessonStore(session).getState();
   const { tasks, goal, exam, touch } = stopOf(state) ?? {};
   if (tasks ?? goal ?? exam) return state.phase !== 'reached';
-  return Boolean(touch) && !preferences.getState().dockOpen && session.view.getState().dialog === null;
+  const { dock, dialog } = session.view.getState();
+  return Boolean(touch) && !dock.isOpen && dialog === null;
 }
 
 /**
@@ -36,13 +36,10 @@ export function watchForDetours(session: Session): () => void {
     source.subscribe(({ type }) => type === 'unscripted' && beginDetour(session)),
     detourStore(session).subscribe(() => guard(true)),
     lessonStore(session).subscribe(() => guard(false)),
-    view.subscribe(({ selection }, before) => {
+    view.subscribe(({ selection, dock, presenting }, before) => {
       guard(false);
       if (selection !== null && before.selection === null) void beginDetour(session);
-    }),
-    preferences.subscribe(({ dockOpen }, before) => {
-      guard(false);
-      if (isGuarded && dockOpen && !before.dockOpen && view.getState().presenting) void beginDetour(session);
+      if (isGuarded && dock.isOpen && !before.dock.isOpen && presenting) void beginDetour(session);
     }),
   ];
   guard(false);

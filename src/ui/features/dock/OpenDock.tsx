@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
+import { useSession } from '../../session/context.ts';
+import { useView } from '../../session/selectors.ts';
+import { chooseTool } from './choose.ts';
+import styles from './Dock.module.css';
+import { TEXT } from './text.ts';
+import { ICONS } from './tools.ts';
+
+/** The way back to a dock that was closed. A phone has the tools in its menu. */
+export function OpenDock(): ReactNode {
+  const session = useSession();
+  const isOpen = useView(({ dock }) => dock.isOpen);
+  if (useMedia(PHONE) || isOpen) return null;
+  return (
+    <Button
+      look="plain"
+      icon={ICONS.terminal}
+      className={styles.open}
+      data-dock-anchor=""
+      onClick={() => chooseTool(session, 'terminal')}
+    >
+      {TEXT.tools.terminal}
+    </Button>
+  );
+}

@@ -1,0 +1,4 @@
+import english from '../../../languages/en/dock.json';
+import { catalogue } from '../../../words/catalogue.ts';
+
+export const TEXT = catalogue('dock', english);

@@ -1,0 +1,46 @@
+import { lazy, type ReactNode } from 'react';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { ToolHeader } from '../../kit/ToolHeader.tsx';
+import { useSession } from '../../session/context.ts';
+import { arrange } from '../../session/dock.ts';
+import type { StepsSide } from '../../session/dock-state.ts';
+import { useView } from '../../session/selectors.ts';
+import { MainSteps } from './MainSteps.tsx';
+import styles from './Steps.module.css';
+import { TEXT } from './text.ts';
+
+const SIDES = {
+  main: MainSteps,
+  messages: lazy(() => import('../messages/Messages.tsx')),
+  trace: lazy(() => import('../trace/Trace.tsx')),
+} satisfies Record<StepsSide, unknown>;
+
+/** What has happened: as the main steps of the last story, as every message, or as the trace of one change. */
+export default function Steps(): ReactNode {
+  const session = useSession();
+  const side = useView(({ dock }) => dock.steps);
+  const Shown = SIDES[side];
+  return (
+    <div className={styles.steps}>
+      <ToolHeader>
+        <fieldset className={styles.sides} aria-label={TEXT.detail}>
+          {(Object.keys(SIDES) as StepsSide[]).map((steps) => (
+            <button
+              key={steps}
+              type="button"
+              aria-pressed={steps === side}
+              onClick={() => arrange(session, (dock) => ({ ...dock, steps }))}
+            >
+              {TEXT.sides[steps]}
+            </button>
+          ))}
+        </fieldset>
+      </ToolHeader>
+      <div className={styles.side}>
+        <Boundary resetKey={side}>
+          <Shown />
+        </Boundary>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+import { type ReactNode, useId, useState } from 'react';
+import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
+import styles from './Split.module.css';
+
+/** In pixels, or with a unit, such as `20rem`. */
+type Length = number | string;
+
+interface SplitProps {
+  /** The edge at which the pane stands. */
+  readonly edge: 'left' | 'right' | 'bottom';
+  /** Without one, the children have all the room. They stay mounted when it comes and goes. */
+  readonly pane: ReactNode;
+  /** The name of the line that resizes the pane. */
+  readonly label: string;
+  /** The size with which the pane opens. */
+  readonly size: Length;
+  readonly least: Length;
+  /** What the children keep at the least. */
+  readonly leastLeft: Length;
+  /** The reader has resized the pane, to so many pixels. */
+  onResize?(size: number): void;
+  readonly children: ReactNode;
+}
+
+const CLIPPED = { overflow: 'clip' } as const;
+
+/** Fills its parent with the children and a pane beside them, which the reader can resize by pointer or keys. */
+export function Split({ edge, pane, label, size, least, leastLeft, onResize, children }: SplitProps): ReactNode {
+  const id = useId();
+  const handle = usePanelRef();
+  const line = pane && <Line key="line" label={label} />;
+  const sized = pane && (
+    <Sized key="pane" id={`${id}-pane`} handle={handle} size={size} least={least}>
+      {pane}
+    </Sized>
+  );
+  const rest = (
+    <Panel key="rest" id={`${id}-rest`} minSize={leastLeft} className={styles.panel} style={CLIPPED}>
+      {children}
+    </Panel>
+  );
+  // The pane is measured, and a key's change is in the document only with the next frame.
+  const report = (): void => (handle.current ? onResize?.(Math.round(handle.current.getSize().inPixels)) : undefined);
+  return (
+    <Group
+      className={styles.group}
+      style={CLIPPED}
+      orientation={edge === 'bottom' ? 'vertical' : 'horizontal'}
+      onLayoutChanged={(_, { isUserInteraction }) => isUserInteraction && requestAnimationFrame(report)}
+    >
+      {edge === 'left' ? [sized, line, rest] : [rest, line, sized]}
+    </Group>
+  );
+}
+
+interface SizedProps extends Pick<SplitProps, 'size' | 'least' | 'children'> {
+  readonly id: string;
+  readonly handle: ReturnType<typeof usePanelRef>;
+}
+
+function Sized({ id, handle, size, least, children }: SizedProps): ReactNode {
+  const [first] = useState(size);
+  return (
+    <Panel
+      id={id}
+      panelRef={handle}
+      defaultSize={first}
+      minSize={least}
+      groupResizeBehavior="preserve-pixel-size"
+      className={styles.panel}
+      style={CLIPPED}
+    >
+      {children}
+    </Panel>
+  );
+}
+
+/** The hairline between two panes. */
+export function Line({ label }: { readonly label: string }): ReactNode {
+  return <Separator className={styles.line} aria-label={label} />;
+}

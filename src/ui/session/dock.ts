@@ -1,0 +1,114 @@
+/** Shows and closes the tools. What the reader arranges in free play is kept in the preferences. */
+import { MEDIUM, PHONE } from '../kit/use-media.ts';
+import {
+  type Dock,
+  isShown,
+  MOST_PANES,
+  NO_TOOLS,
+  type StepsSide,
+  TOOLS,
+  type Tool,
+  withEditorBeside,
+  withoutPanes,
+  withoutTool,
+  withToolBelow,
+} from './dock-state.ts';
+import { type Preferences, preferences } from './preferences.ts';
+import type { Session } from './session.ts';
+import type { View } from './view-state.ts';
+
+/** Below this height, the editor at the side and a pane below the map do not open together by themselves. */
+const LOW = '(max-height: 999px)';
+
+const matches = (query: string): boolean => globalThis.matchMedia?.(query).matches === true;
+
+/** Shows a tool, or one side of Steps. */
+export function showTool(session: Session, asked: Tool | StepsSide, takesKeyboard = true): void {
+  const { isFreePlay, presenting } = session.view.getState();
+  const isOfSteps = asked === 'main' || asked === 'messages' || asked === 'trace';
+  const tool = isOfSteps ? 'steps' : asked;
+  const prefersSide = preferences.getState().editorPlace === 'side' && isFreePlay === true && matches(MEDIUM);
+  const isBeside = (dock: Dock): boolean =>
+    tool === 'editor' && !presenting && (dock.isEditorBeside || (prefersSide && !isShown(dock, tool)));
+  arrange(session, (dock) => ({
+    ...(isBeside(dock) ? withEditorBeside(dock, matches(LOW)) : withToolBelow(dock, tool)),
+    steps: isOfSteps ? asked : dock.steps,
+    takesKeyboard,
+  }));
+  // Where there is room for one thing only, the tool takes the place of the details.
+  if (presenting || matches(PHONE)) session.view.setState({ sheet: 'dock' });
+}
+
+export function closeTool(session: Session, tool: Tool): void {
+  const { presenting } = session.view.getState();
+  if (presenting || matches(PHONE)) closeDock(session);
+  else arrange(session, (dock) => withoutTool(dock, tool));
+}
+
+/** Closes all that is below the map. */
+export function closeDock(session: Session): void {
+  arrange(session, withoutPanes);
+  session.view.setState(({ sheet }) => ({ sheet: sheet === 'dock' ? null : sheet }));
+}
+
+export function toggleDock(session: Session): void {
+  const view = session.view.getState();
+  const [first = 'terminal'] = view.dock.panes;
+  if (matches(PHONE) ? view.sheet === 'dock' : view.dock.isOpen) closeDock(session);
+  else showTool(session, first, false);
+}
+
+/** Gives the map back the room that a maximised pane has taken. */
+export function restoreDock(session: Session): void {
+  if (session.view.getState().dock.maximised) arrange(session, (dock) => ({ ...dock, maximised: undefined }));
+}
+
+export function isInSight({ dock, sheet }: View, tool: Tool): boolean {
+  return matches(PHONE) ? sheet === 'dock' && dock.latest === tool : isShown(dock, tool);
+}
+
+/** Changes the dock for the reader. */
+export function arrange(session: Session, change: (dock: Dock) => Dock): void {
+  const { dock: before, isFreePlay } = session.view.getState();
+  const dock = { ...change({ ...before, takesKeyboard: false }), isArranged: true };
+  session.view.setState({ dock });
+  if (isFreePlay && !matches(PHONE)) preferences.setState(toKeep(dock));
+}
+
+/** Makes room for something else. This is no choice of the reader's, and is not kept. */
+export function putToolsAway({ view }: Session): void {
+  const { panes } = view.getState().dock;
+  view.setState({ dock: { ...NO_TOOLS, panes, latest: panes[0] ?? NO_TOOLS.latest } });
+}
+
+/** Unless the reader has just arranged the tools, they are as they were left the last time, or else away. */
+export function setUpDock(session: Session, isWanted: boolean): void {
+  if (session.view.getState().dock.isArranged) return;
+  if (isWanted) session.view.setState({ dock: keptDock(preferences.getState()) });
+  else putToolsAway(session);
+}
+
+type Kept = Pick<Preferences, 'dockOpen' | 'dockTools' | 'dockMaximised' | 'editorOpen'>;
+
+const toKeep = ({ isOpen, panes, isEditorBeside, maximised }: Dock): Kept => ({
+  dockOpen: isOpen,
+  dockTools: panes.join(' '),
+  dockMaximised: maximised ?? 'none',
+  editorOpen: isEditorBeside,
+});
+
+/** Another tab may have stored some of them, so they need not fit together. */
+export function keptDock({ dockOpen, dockTools, dockMaximised, editorOpen }: Kept): Dock {
+  const named = [...new Set(dockTools.split(' '))].flatMap((name) => TOOLS.filter((tool) => tool === name));
+  const known = named.filter((tool) => !(editorOpen && tool === 'editor')).slice(0, MOST_PANES);
+  const panes = known.length > 0 ? known : NO_TOOLS.panes;
+  const isOpenAt = { below: dockOpen, side: editorOpen };
+  return {
+    ...NO_TOOLS,
+    isOpen: dockOpen,
+    panes,
+    isEditorBeside: editorOpen,
+    maximised: dockMaximised !== 'none' && isOpenAt[dockMaximised] ? dockMaximised : undefined,
+    latest: panes[0] ?? NO_TOOLS.latest,
+  };
+}
