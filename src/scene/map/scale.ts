@@ -18,8 +18,6 @@ export interface TypeSizes {
 export const NARROW_SHEET = 720;
 /** A lesson's map has few things, and grows into its room. */
 const MOST = 21;
-/** The page's type grows by a fifth between these widths. */
-const GROWING = { from: 1600, to: 2400, by: 0.2 };
 
 /** The room as it is without a panel below it. */
 export const uncovered = (focus: Focus, room: Size): Size => ({
@@ -27,12 +25,10 @@ export const uncovered = (focus: Focus, room: Size): Size => ({
   height: room.height + (roomAround(focus).covered ?? 0),
 });
 
-/** In free play, the map's type is the page's, so that a larger window shows more. */
+/** In free play, the map's type is the page's, with which the stage enlarges it. A larger room shows more. */
 export function typeSizesFor(focus: Focus, room: Size): TypeSizes {
   if (isFar(focus)) return { least: leastTypeFor(focus, room), most: MOST };
-  const { from, to, by } = GROWING;
-  const least = Math.floor(TYPE.s * (1 + by * clamp((room.width - from) / (to - from), 0, 1)));
-  return { least, most: roomAround(focus).isSteady ? least : MOST };
+  return { least: TYPE.s, most: roomAround(focus).isSteady ? TYPE.s : MOST };
 }
 
 export interface Extent {

@@ -25,7 +25,7 @@ import { pictureFlaws } from '../pictures/flaws.ts';
 import type { Watched } from '../scenes/clusters.ts';
 import { textOf, wireFlawsOf } from '../scenes/flaws.ts';
 import { strayAgents } from './agents.ts';
-import { missingRestarts, strayRecords } from './owners.ts';
+import { isBelowNodes, missingRestarts, strayRecords } from './owners.ts';
 import { waitsWithoutRings } from './waits.ts';
 
 export const falseClaims = (scene: Scene, watched: Watched): string[] => [
@@ -67,7 +67,7 @@ function* misplacedPods(scene: Scene, { state }: Watched): Generator<string> {
     const trays = own.length > 0 ? own : named(scene, 'tray/nodes/');
     if (node && !isInHeading && !trays.some((tray) => isInColumn(box, tray))) yield `${key} is not on ${node}.`;
     const row = scene.boxes.find(({ id }) => id === `ground/${ownersOf(key).at(-1)}`);
-    if (row && !isInRow(box, row)) yield `${key} is not in its owner's row.`;
+    if (row && !isInRow(box, row) && !isBelowNodes(scene.boxes, box)) yield `${key} is not in its owner's row.`;
     const count = box.pods?.length;
     const said = box.id.startsWith('band/') ? `${textOf([box])} ${box.label}` : textOf([box]);
     if (count !== 1 && !said.replace(/[,.]/g, '').includes(String(count)))

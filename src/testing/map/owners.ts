@@ -5,8 +5,15 @@ import { groupBy } from '../../model/lists.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import { bottom, right } from '../../scene/kit/geometry.ts';
-import type { Scene } from '../../scene/kit/scene.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
 import type { Watched } from '../scenes/clusters.ts';
+
+/** On a phone, the records of a lone workload are in the API server below the nodes. */
+export function isBelowNodes(boxes: readonly Box[], record: Box): boolean {
+  const server = boxes.find(({ id }) => id === 'apiserver');
+  const isBelow = boxes.every((one) => !one.id.startsWith('tray/') || bottom(one) <= (server?.y ?? 0));
+  return server !== undefined && isBelow && record.y >= server.y && bottom(record) <= bottom(server);
+}
 
 /** A ReplicaSet or a Job lies in the API server, in its owner's row, and a Service has one record there. */
 export function* strayRecords({ boxes }: Scene, { state }: Watched): Generator<string> {
@@ -17,7 +24,8 @@ export function* strayRecords({ boxes }: Scene, { state }: Watched): Generator<s
     const row =
       owner && boxes.find(({ id }) => id === `ground/${keyOf(owner.kind, object.metadata.namespace, owner.name)}`);
     if (object === undefined) yield `${box.id} does not exist.`;
-    if (row && (box.y < row.y - 3 || bottom(box) > bottom(row) + 3)) yield `${box.id} is not in its owner's row.`;
+    if (row && !isBelowNodes(boxes, box) && (box.y < row.y - 3 || bottom(box) > bottom(row) + 3))
+      yield `${box.id} is not in its owner's row.`;
     if (row && apiServer && right(box) > right(apiServer)) yield `${box.id} sticks out of the API server.`;
   }
   const services = boxes.filter(({ id }) => id.startsWith('record/Service/'));

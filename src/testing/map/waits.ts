@@ -9,6 +9,7 @@ import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../scene/kit/heartbea
 import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { AMBER } from '../../scene/map/drawing/shapes.ts';
 import type { Watched } from '../scenes/clusters.ts';
+import { isBelowNodes } from './owners.ts';
 
 export const hasRing = ({ marks }: Box): boolean => marks.some((mark) => mark.type === 'path' && mark.stroke === AMBER);
 
@@ -47,7 +48,7 @@ export function* waitsWithoutRings(scene: Scene, watched: Watched): Generator<st
 function hasRingInRow({ boxes }: Scene, member: Box): boolean {
   const isIn = (row: Box, box: Box): boolean => centre(box).y >= row.y && centre(box).y <= bottom(row);
   const row = boxes.find((one) => one.id.startsWith('ground/') && isIn(one, member));
-  return boxes.some((box) => row !== undefined && isIn(row, box) && hasRing(box));
+  return boxes.some((box) => hasRing(box) && (isBelowNodes(boxes, box) || (row !== undefined && isIn(row, box))));
 }
 
 function awaitsEviction({ state }: Watched, { metadata, spec }: Pod): boolean {

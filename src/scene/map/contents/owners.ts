@@ -10,6 +10,7 @@ import { byAge, revisionNumberOf, tagsOf, templateOf } from '../../kit/apps.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { TEXT } from '../text.ts';
+import { AppVersions } from './app-versions.ts';
 import type { ShownRow } from './index.ts';
 import { isTarget, type ShownPod } from './pod-looks.ts';
 
@@ -35,7 +36,8 @@ const ownedKindOf = ({ type, object }: ShownRow): string | undefined =>
   type === 'owner' ? OWNED_KINDS[object.kind] : undefined;
 
 /** Those that have pods or want some, and the previous ReplicaSet, the oldest first. A figure that names them has chips for them instead. */
-export function ownersOf({ state }: Sheet, row: ShownRow): Owner[] {
+export function ownersOf(sheet: Sheet, row: ShownRow): Owner[] {
+  const { state } = sheet;
   const kind = ownedKindOf(row);
   if (kind === undefined || row.chips.some(({ isOwned }) => isOwned)) return [];
   const pods = row.shown.filter(({ pod }) => !isTarget(pod));
@@ -57,7 +59,7 @@ export function ownersOf({ state }: Sheet, row: ShownRow): Owner[] {
     const keys = group.map(keyIn).reverse();
     const tag = group.length > 1 ? undefined : (tags[shown.indexOf(group[0])] ?? own[0]?.tag);
     const names = group.length > 1 ? sameName(TEXT.owner.jobs(group.length)) : namesOf(kind, tag);
-    const colour = own[0]?.tile.colour ?? row.colour;
+    const colour = own[0]?.tile.colour ?? (tag ? new AppVersions(sheet).ofReplicaSet(group[0]).colour : row.colour);
     return { id: keys[0] as string, keys, names, tag, isPrevious: group[0] === previous, colour, pods: own };
   });
   const left = [...byUid].filter(([uid]) => !all.some(({ metadata }) => metadata.uid === uid));

@@ -87,7 +87,8 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
     acts && box(inset(area, -px(4)), { radius: CORNER + px(4), fill: mix(BRAND, 16, 'transparent') }),
     box(area, { radius: CORNER, fill: SURFACE, isSmooth: true }),
     box({ ...area, height: header.height }, { radius: CORNER, fill: tint }),
-    plane.nodes && box(rect(area.x, centre(header).y, area.width, header.height / 2), { radius: 0, fill: tint }),
+    area.height > header.height &&
+      box(rect(area.x, centre(header).y, area.width, header.height / 2), { radius: 0, fill: tint }),
     box(area, {
       radius: CORNER,
       stroke: colour,
@@ -109,8 +110,8 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
     isActive: acts,
   });
   addReplicas(map, name, replicas, strip);
-  if (plane.nodes === undefined) return;
-  addNodeRecords(map, plane.nodes, area);
+  if (plane.nodes) addNodeRecords(map, plane.nodes, area);
+  else if (plane.records === undefined) return;
   for (const [i, row] of layout.rows.entries()) {
     if (i > 0 && (row.table || !row.isThin) && !isStriped(layout))
       sheet.lines(`rule/${row.id}`, divider(header, row.area.y));

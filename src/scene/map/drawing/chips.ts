@@ -34,13 +34,15 @@ export function addChips(map: MapDrawing): void {
     ids.add(id);
   };
   for (const chip of layout.top.entrances) add(chip, 'way', false);
-  for (const row of layout.rows) for (const chip of row.chips) add(aboveWall(map, row, chip), row.id);
+  for (const row of layout.rows)
+    for (const chip of row.chips)
+      add(aboveWall(map, row, chip), row.id, layout.side === 'plane' || row.table !== undefined);
   for (const chip of addShelf(map)) add(chip, 'shelf');
 }
 
 /** A policy that has the line above its row to itself stands above its wall. */
 function aboveWall(map: MapDrawing, row: PlacedRow, chip: Placed<Chip>): Placed<Chip> {
-  if (!isPolicy(chip) || map.layout.side !== 'none' || row.chips.length > 1) return chip;
+  if (!isPolicy(chip) || map.layout.side !== 'none' || row.table || row.chips.length > 1) return chip;
   const items = map.cells.get(row.id)?.flatMap((cell) => cell.items) ?? [];
   const [wall] = items.flatMap((item) => wallOf(map, item) ?? []);
   if (wall === undefined) return chip;
@@ -146,15 +148,21 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   if (!shelf.isFixed && (shelf.isOpen || left > 0)) {
     const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.objects(left);
     const hasLine = shown.every(({ area }) => area.y > 0);
-    const area = lowered(pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
+    const place = lowered(pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
+    const isFirst = hasLine && layout.side === 'plane';
+    const area = isFirst ? { ...place, x: shelf.room.x } : place;
     const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), colour: SOFT };
-    sheet.add('shelf', [noteText(rightOf(area), note, area.width, 'end')], {
-      area,
-      layer: 'control',
-      label: words,
-      aliases: ['lists/pager'],
-      action: { do: 'choose', name: 'shelf', value: shelf.isOpen ? 'folded' : 'open' },
-    });
+    sheet.add(
+      'shelf',
+      isFirst ? noteText(leftOf(area), note, area.width) : noteText(rightOf(area), note, area.width, 'end'),
+      {
+        area,
+        layer: 'control',
+        label: words,
+        aliases: ['lists/pager'],
+        action: { do: 'choose', name: 'shelf', value: shelf.isOpen ? 'folded' : 'open' },
+      },
+    );
   }
   return shown.map((chip) => ({ ...chip, area: lowered(chip.area) }));
 }

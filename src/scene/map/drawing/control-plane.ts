@@ -2,13 +2,13 @@
 
 import { programAt } from '../../../model/machines/address.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
-import { BAD, BAD_SURFACE, BRAND, FAINT, SOFT } from '../../kit/colours.ts';
-import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { BAD, BRAND, FAINT, SOFT } from '../../kit/colours.ts';
+import { centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { SPACE } from '../../kit/scales.ts';
-import { TRAY } from '../../kit/sheet/colours.ts';
+import { DEAD_BAR, NODE_BAR } from '../../kit/sheet/colours.ts';
 import { badge, type CardMode, card, inkOn } from '../../kit/sheet/component-card.ts';
 import { box, type Drawing, icon } from '../../kit/sheet/marks.ts';
-import { PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import { PLUG_WIDTH, trayShape } from '../../kit/sheet/nodes.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
@@ -28,13 +28,13 @@ import { addSwitch } from './switches.ts';
 export function addControlPlane(map: MapDrawing, { grounds, plates, members }: PlaneLayout): void {
   const { sheet } = map;
   const isDead = plates.length > 0 && plates.every(({ name }) => isOff(sheet.state, name));
-  const trays = grounds.map((area) => box(area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY }));
+  const trays = grounds.map((area) => trayShape(area, isDead));
   sheet.backdrop('control-plane', trays);
-  for (const { name, area } of plates) addMachine(map, name, area, plates.length);
+  for (const [i, { name, area }] of plates.entries()) addMachine(map, name, area, i + 1, plates.length);
   for (const member of members) addMember(map, member);
 }
 
-function addMachine(map: MapDrawing, name: string, area: Rect, among: number): void {
+function addMachine(map: MapDrawing, name: string, area: Rect, number: number, among: number): void {
   const { sheet, layout, contents, drawn } = map;
   const { state } = sheet;
   const { role } = state.machine(name) ?? {};
@@ -45,13 +45,16 @@ function addMachine(map: MapDrawing, name: string, area: Rect, among: number): v
   const width = area.width - 16 - (hasPlug ? PLUG_WIDTH + 4 : GAP);
   const own = shortHost(name);
   const alone = role === 'outside' ? TEXT.plane.hosted : SHARED.controlPlane.title;
-  const number = /\d*$/.exec(own)?.[0] || '1';
-  const title = among > 1 ? fitting(width, [own, own.replace('-plane', ''), number], true) : alone;
+  const title = among > 1 ? fitting(width, [own, own.replace('-plane', ''), String(number)], true) : alone;
   const { word, colour } = nodeStatus(state, name);
   const showsVersion = contents.upgradeTarget !== undefined || isSelected(sheet, `Node//${name}`);
   const version = showsVersion ? versionNotes(contents.registered, [name], undefined)[0]?.short : undefined;
   const says = isDead ? TEXT.node.isOff : colour === FAINT ? version : word;
-  const drawing = plateShape(area, ['', title], { isDead, width, says });
+  // Plates side by side are the foot of one tray, so their corners are square where they meet.
+  const [first, second] = columns(area, 2, 0) as [Rect, Rect];
+  const square = { radius: 0, fill: isDead ? DEAD_BAR : NODE_BAR };
+  const corners = [number > 1 && box(first, square), number < among && box(second, square)];
+  const drawing = [corners, plateShape(area, ['', title], { isDead, width, says })];
   if (isColumn) {
     sheet.add(`machine/${name}`, drawing, { area });
     return;

@@ -2,27 +2,26 @@
 
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
 import { BAD, GOOD, IDLE_WIRE, INK, SOFT } from '../../kit/colours.ts';
-import { bottom, centre, point, type Rect, right } from '../../kit/geometry.ts';
+import { centre, point, type Rect, right } from '../../kit/geometry.ts';
 import { badge, type CardMode, card, inkOn } from '../../kit/sheet/component-card.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { type Drawing, glyph, line } from '../../kit/sheet/marks.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { roleOf } from '../../kit/status.ts';
-import { badgeIn, MARGIN, type PlacedMember, TALL_CARD } from '../layout/members.ts';
+import { badgeIn, MARGIN, type PlacedMember } from '../layout/members.ts';
 import { GAP, widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';
 import type { MapDrawing } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
-const CAPTION = px(24);
 const CROWN = px(14);
 
 export function addEtcdMembers(map: MapDrawing, etcd: PlacedMember, seats: readonly Rect[], mode: CardMode): void {
   const { sheet, drawn } = map;
   const { id, area, says = [], replicas, options } = etcd;
-  const hasCaption = area.height >= TALL_CARD;
-  const caption = { ...area, height: hasCaption ? CAPTION : 0 };
+  const caption = { ...area, height: (seats[0] ?? area).y - area.y };
+  const hasCaption = caption.height > 0;
   sheet.add(id, hasCaption && captionOf(caption, says, mode === 'down'), {
     ...options,
     area,
@@ -31,11 +30,11 @@ export function addEtcdMembers(map: MapDrawing, etcd: PlacedMember, seats: reado
     handle: hasCaption ? { ...caption, x: 0, y: 0 } : undefined,
     isActive: mode === 'acting',
   });
-  const ends = [seats[0], seats.at(-1)].map((seat) => point(centre(seat as Rect).x, bottom(area) - px(16)));
+  const ends = [seats[0], seats.at(-1)].map((seat) => centre(seat as Rect));
   sheet.lines('etcd/peers', line(ends, { stroke: IDLE_WIRE, strokeWidth: px(2) }));
   for (const [i, replica] of replicas.entries()) {
     const { address, host, running } = replica;
-    const seat = { ...(seats[i] as Rect), y: bottom(caption), height: area.height - caption.height };
+    const seat = seats[i] as Rect;
     const name = SHARED.on(SHARED.etcd.member, host);
     const face = addSwitch(sheet, { id: address, name, address }, seat);
     const own = !running ? 'down' : mode === 'acting' ? 'acting' : 'idle';
@@ -75,6 +74,8 @@ function faceOf(replica: ComponentView, area: Rect, mode: CardMode, saysRole: bo
   const leads = replica.running && isLeader(replica) === true;
   const room = area.width - indent - MARGIN;
   const words = [saysRole ? roleOf(replica) : 'etcd', 'etcd', ''].find((one) => widthOf(one, true) <= room) ?? '';
+  if (words === '' && widthOf('etcd', true) + 2 * MARGIN <= area.width)
+    return text(centre(area), 'etcd', { width: area.width, isBold: true, colour: leads ? GOOD : inkOn(mode) });
   const isRole = saysRole && words !== 'etcd';
   const isBold = !isRole || leads || mode === 'down';
   const hasCrown = leads && !isRole && widthOf(words, true) + CROWN <= room + px(4);

@@ -75,7 +75,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const { roles } = map.contents;
   const { title, stepper } = heading;
   const { table } = row;
-  const isInline = layout.side === 'none';
+  const isInline = layout.side === 'none' && table === undefined;
   const isBrief = row.isThin && !isInline && table === undefined;
   const tab = isBrief || (hasTabs(map, row) && table === undefined) ? addTab(map, row, title) : 0;
   const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
@@ -99,7 +99,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
     isInline && box(band, { radius: px(RADIUS.m), fill: mix(hueIn(row, row.colour), 20) }),
     name,
     statusIn(rest, lines.isShared || note ? status : withCalls(map, row, status), note, {
-      isAtEnd: isBrief || layout.side === 'plane',
+      isAtEnd: isBrief || layout.side === 'plane' || table !== undefined,
       isNoteAtEnd: lines.isShared,
     }),
   ];
@@ -115,7 +115,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
     selects: selecting(keyIn(row.object)),
     opens: closeUpOf(row),
     // On a phone a heading spans the map, which a finger on it has to scroll.
-    connectsFrom: isInline ? undefined : caller(map, row),
+    connectsFrom: layout.side === 'none' ? undefined : caller(map, row),
     aliases: ['lists/workloads'],
     isActive: row.isNamed,
   });
@@ -144,7 +144,7 @@ function linesBesideRecords(
     const kept = listed.length > 1 ? Math.min(ownersWidth(owners, 1) + 2 * GAP, width / 2) : 0;
     const most = waitingWidth(map, width - kept);
     const room = rect(end - most, centre(line).y - RECORD / 2, most, RECORD);
-    width -= addPodRecords(map, row, listed, room, 'end', map.layout.side === 'plane') + GAP;
+    width -= addPodRecords(map, row, listed, room, 'end', map.layout.side === 'plane' || row.table !== undefined) + GAP;
   }
   return { name, status: { ...line, x: start, width }, isShared: own === undefined };
 }

@@ -71,11 +71,13 @@ function placesOf(map: MapDrawing, replicas: readonly ComponentView[], strip: Re
     ({ address, host }) =>
       sheet.isAskedFor(`switch/${address}`) || (!hasPlate(map, host) && sheet.offers(`plug/${host}`)),
   );
-  const widths = replicas.map((replica) => TARGET + (leads(replica) ? CROWN : 0));
-  if (hasControls || widths.reduce((sum, width) => sum + width, 0) > strip.width)
-    return columns(strip, replicas.length, 0);
+  const widths = replicas.map((replica) => SIGN + 4 + (leads(replica) ? CROWN : 0));
+  const needed = widths.reduce((sum, width) => sum + width, 0);
+  if (hasControls || needed > strip.width) return columns(strip, replicas.length, 0);
+  const spare = Math.min(TARGET - SIGN - 4, (strip.width - needed) / replicas.length);
   let { x } = strip;
-  return widths.map((width) => {
+  return widths.map((least) => {
+    const width = least + spare;
     x += width;
     return rect(x - width, strip.y, width, strip.height);
   });

@@ -1,23 +1,10 @@
 /** The map's own shapes. Apps have hues, blue means that Kubernetes acts now, amber waits, and red is wrong. */
 
-import {
-  BAD,
-  BAD_SURFACE,
-  BRAND,
-  FAINT,
-  INK,
-  inkOf,
-  mix,
-  ON_BRAND,
-  OUTLINE,
-  pipeOf,
-  SOFT,
-  SURFACE,
-} from '../../kit/colours.ts';
-import { inset, type Point, point, type Rect } from '../../kit/geometry.ts';
+import { BAD, BRAND, inkOf, mix, ON_BRAND, OUTLINE, pipeOf, SURFACE } from '../../kit/colours.ts';
+import { type Point, point } from '../../kit/geometry.ts';
 import type { Colour, Paint } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR } from '../../kit/sheet/colours.ts';
-import { box, type Drawing, disc, line } from '../../kit/sheet/marks.ts';
+import { type Drawing, disc, line } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
 
 export const AMBER = '#f0a92b';
@@ -56,24 +43,3 @@ export const numberBadge = (at: Point, number: number, isNow: boolean): Drawing 
 /** A pod as a Service or a rule knows it. */
 export const endpointDot = (at: Point, paint: Paint): Drawing =>
   disc(at, 6, { stroke: paint.fill ? inkOf(paint.fill) : OUTLINE, strokeWidth: 1.5, ...paint });
-
-/** `dark` is on a machine that is off or still booting, and `absent` is not installed. */
-export type PartMode = 'idle' | 'acting' | 'down' | 'dark' | 'absent';
-
-const PARTS: Readonly<Record<PartMode, Paint & { readonly ink: Colour; readonly accent: Colour }>> = {
-  idle: { fill: SURFACE, stroke: OUTLINE, ink: INK, accent: BRAND },
-  acting: { fill: BRAND, stroke: BRAND, ink: ON_BRAND, accent: ON_BRAND },
-  down: { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2.5, ink: BAD, accent: BAD },
-  dark: { stroke: OUTLINE, isDashed: true, ink: FAINT, accent: FAINT },
-  absent: { fill: SURFACE, stroke: OUTLINE, isDashed: true, ink: SOFT, accent: SOFT },
-};
-
-/** A component is quiet, unless it acts or is down. */
-export function partShape(area: Rect, mode: PartMode): { ground: Drawing; ink: Colour; accent: Colour } {
-  const { ink, accent, ...paint } = PARTS[mode];
-  const ground = [
-    mode === 'acting' && box(inset(area, -5), { radius: 16, fill: mix(BRAND, 22, 'transparent') }),
-    box(area, { radius: 11, strokeWidth: 1.6, ...paint }),
-  ];
-  return { ground, ink, accent };
-}

@@ -50,7 +50,7 @@ const swatch = (area: Rect, colour: Colour, isFilled: boolean): Drawing =>
   box(around(point(area.x + SWATCH / 2, centre(area).y), SWATCH), {
     radius: px(3.5),
     strokeWidth: px(1),
-    ...(isFilled ? { fill: colour, stroke: inkOf(colour) } : { stroke: OUTLINE }),
+    ...(isFilled ? { fill: colour, stroke: inkOf(colour) } : { stroke: inkOf(colour) }),
   });
 
 export function addTree(map: MapDrawing, row: PlacedRow, title: Rect, branches: readonly Placed<Branch>[]): void {

@@ -17,11 +17,11 @@ import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentName, agentsLayoutOf } from './agents.ts';
 import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
-import { heightBelow, planeBelow } from './plane-below.ts';
+import { heightBelow, planeBelow, recordsHeightBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
-import { withTables } from './table.ts';
+import { withoutRecords, withTableBelow, withTables } from './table.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
 
 export interface Layout {
@@ -141,7 +141,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   // The list of a story's steps takes its room from the pods, and leaves the control plane its name.
   const isLowForList = sheet.focus.chain?.isOpened === true && !isSteady && (fit.fullHeight ?? 0) >= LOW_SHEET;
   const lacksPlates = isTight && !(isLowForList && contents.plannedRows === 1);
-  const planeHeight = plane && !isBeside ? heightBelow(plane, lacksPlates) : 0;
+  const recordsHeight = isBelow ? recordsHeightBelow(sheet, contents) : 0;
+  const planeHeight = plane && !isBeside ? heightBelow(plane, lacksPlates, recordsHeight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
   const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
@@ -156,7 +157,11 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
   const trayTop = Math.max(topHeight.height, head.top);
   const top = Math.max(trayTop + GAP, head.recordsTop);
-  const rows = placeRows(sheet, contents, rowsRoom, { top, free: aboveFoot - top, taken });
+  const rows = placeRows(sheet, recordsHeight > 0 ? withoutRecords(contents) : contents, rowsRoom, {
+    top,
+    free: aboveFoot - top,
+    taken,
+  });
   const needed = endOf(rows, top + (rows.length === 0 ? fit.leastEmpty : 0));
   const isFootLow = isLow || (taken > 0 && needed > aboveFoot - taken);
   const foot = footAt(isFootLow);
@@ -187,7 +192,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     plane &&
     (isBeside
       ? planeBeside(sheet, plane, frame, { isLow, isFootLow, annex: annexArea })
-      : planeBelow(sheet, plane, planeRoom, lacksPlates));
+      : planeBelow(sheet, plane, planeRoom, lacksPlates, recordsHeight));
   const shelfY = shelfTop(side, placedPlane, bottom(planeRoom), shelf.height);
   const topStart = isBeside ? Math.max(start, head.end + 2 * GAP) : margin;
   const topRoom = rect(topStart, 0, end - topStart, trayTop);
@@ -197,7 +202,11 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     podsByColumn: podSorter(placed),
     annex,
     hasRuleDots,
-    rows: isBeside ? withTables(sheet, contents, rows, { ...side.inner, y: top, height: shelfY - top }) : rows,
+    rows: isBeside
+      ? withTables(sheet, contents, rows, { ...side.inner, y: top, height: shelfY - top })
+      : placedPlane?.records
+        ? withTableBelow(sheet, contents, rows, placedPlane.records)
+        : rows,
     grid: { ...span, y: trayTop, height: rowsEnd - trayTop },
     top: topOf(sheet, contents, topRoom, { ...topHeight, isLow, columns: placed, annex, hasRuleDots }),
     tiles: { ...tiles, y: capacity.y - notesHeight - tiles.height },

@@ -28,7 +28,10 @@ const REPLICA = { alone: 42, withControl: 64 };
 
 /** A card's badge: its size, the room before it, and where the name begins. */
 export function badgeIn(height: number, isSmall = false): { size: number; before: number; indent: number } {
-  const [size, before] = height >= TALL_CARD && !isSmall ? [px(30), px(11)] : [Math.min(px(22), height - px(6)), px(7)];
+  const [size, before] =
+    height >= TALL_CARD && !isSmall
+      ? [px(30), px(11)]
+      : [Math.min(px(22), height - px(8)), px(height < px(30) ? 5 : 7)];
   return { size, before, indent: before + size + Math.min(before, px(10)) };
 }
 
@@ -43,7 +46,7 @@ export function cardWidth(
   if (name === '') return size + 2 * before;
   const end = sheet.isAskedFor(`switch/${member.id}`) ? SWITCH + 4 : MARGIN;
   const replicas =
-    member.replicas.length * (sheet.isAskedFor(`switch/${member.replicas[0]?.address}`) ? REPLICA.withControl : 28);
+    member.replicas.length * (sheet.isAskedFor(`switch/${member.replicas[0]?.address}`) ? REPLICA.withControl : 36);
   return (badge === 'none' ? MARGIN : indent) + Math.max(widthOf(name, true), replicas) + end;
 }
 
@@ -104,7 +107,7 @@ export function inLine(
   let { x } = room;
   return form.map(({ width, ...member }) => {
     const squeezed = member.name === '' ? width : Math.max(1, width * (1 + spare / named));
-    const own = spare < 0 ? squeezed : width + (fills ? spare / form.length : 0);
+    const own = spare < 0 || fills ? squeezed : width;
     const area = rect(x, room.y, own, room.height);
     x = right(area) + gap;
     return { ...member, area };

@@ -2,14 +2,19 @@
 
 import { bottom, centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { px } from '../../kit/sheet/units.ts';
+import { roomAround } from '../../kit/staging.ts';
+import type { Contents } from '../contents/index.ts';
 import type { Member, Plane } from '../contents/plane.ts';
-import { GAP, PLATE } from '../measures.ts';
+import { GAP, PLATE, TABLE_LINE } from '../measures.ts';
 import { inLine, type PlacedMember, stripOf } from './members.ts';
 import { PAD, type PlaneLayout } from './plane.ts';
 
-const STRIP = { wire: 14, header: 40, members: 36, pitch: 42 };
+const STRIP = { wire: 14, header: 40, members: 38, pitch: 44 };
 /** Each line that follows the first has a lane at the right end, for its wire. */
 const LANE = 2 * PAD;
+/** Of the tray, beside the cards. */
+const RIM = 4;
 
 /** An etcd with several members has a line of its own. */
 const onOwnLines = ({ etcd }: Plane): Member[] => (etcd?.replicas.length ? [etcd] : []);
@@ -35,19 +40,39 @@ function linesHeight(plane: Plane): number {
   return further === 0 && inFirstLine(plane).length === 0 ? 0 : STRIP.wire + STRIP.members + further * STRIP.pitch;
 }
 
-/** A tight strip has no plates. */
-export const heightBelow = (plane: Plane, isTight: boolean): number =>
-  STRIP.wire + STRIP.header + linesHeight(plane) + (isTight ? 0 : PLATE);
+/** In a narrow room of such a height, a lone workload's records get so many lines in the API server. */
+const TABLES = [
+  { height: px(740), lines: 6 },
+  { height: px(620), lines: 4 },
+];
 
-export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: boolean): PlaneLayout {
-  const area = rect(room.x, room.y + STRIP.wire, room.width, STRIP.header);
+/** The height that the API server has for records. With none, they stand above their rows. */
+export function recordsHeightBelow(sheet: Sheet, { rows, parts, tiling }: Contents): number {
+  const [row, other] = rows;
+  const isLone = row?.type === 'owner' && other === undefined && parts.has('workloads') && tiling === undefined;
+  const table = TABLES.find(({ height }) => sheet.height >= height);
+  return table && isLone && roomAround(sheet.focus).isSteady ? table.lines * TABLE_LINE + GAP : 0;
+}
+
+/** A tight strip has no plates. */
+export const heightBelow = (plane: Plane, isTight: boolean, recordsHeight: number): number =>
+  STRIP.wire + STRIP.header + recordsHeight + linesHeight(plane) + (isTight ? 0 : PLATE);
+
+export function planeBelow(
+  sheet: Sheet,
+  plane: Plane,
+  room: Rect,
+  isTight: boolean,
+  recordsHeight: number,
+): PlaneLayout {
+  const area = rect(room.x, room.y + STRIP.wire, room.width, STRIP.header + recordsHeight);
   const header = rect(area.x + PAD, area.y, area.width - 2 * PAD, STRIP.header);
   const apart = onOwnLines(plane);
   const lineAt = (index: number): Rect =>
     rect(
       room.x,
       bottom(area) + STRIP.wire - 2 + index * STRIP.pitch,
-      room.width - (apart.length - index) * LANE,
+      room.width - (apart.length - index) * LANE - RIM,
       STRIP.members,
     );
   const further = apart.map((member, i): PlacedMember => {
@@ -59,11 +84,14 @@ export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: bool
   const first = firstLine(sheet, plane, lineAt(0), bottom(area));
   // The plates name the machines of what stands above them, so they leave out a client.
   const own = first.slice(buttonsOf(plane).length + Number(clientOf(plane) !== undefined));
-  const x = (apart.length === 0 && plane.machines.length === 1 && own[0]?.area.x) || room.x;
+  const x =
+    (apart.length === 0 && plane.machines.length === 1 && own.length < first.length && own[0] && own[0].area.x - RIM) ||
+    room.x;
   const platesArea = rect(x, bottom(area) + linesHeight(plane) + GAP - 2, right(room) - x, PLATE - GAP);
   const plates = columns(platesArea, plane.machines.length, 4);
   return {
-    grounds: [],
+    grounds: isTight ? [] : [{ ...platesArea, y: bottom(area) - PAD, height: bottom(platesArea) - bottom(area) + PAD }],
+    records: recordsHeight > 0 ? { ...header, y: bottom(header) + GAP / 2, height: recordsHeight - GAP } : undefined,
     apiserver: { ...plane.apiserver, replicas: [], area },
     header,
     members: [...first, ...further],
@@ -73,7 +101,10 @@ export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: bool
 
 /** The wires end at `serverEnd`. */
 function firstLine(sheet: Sheet, plane: Plane, line: Rect, serverEnd: number): PlacedMember[] {
-  return inLine(sheet, inFirstLine(plane), line, 6, { fills: inFirstLine(plane).length > 2 }).map((member) => {
+  // In free play, the reader's icon leaves the components the room for their badges.
+  const isBrief = sheet.isNarrow && roomAround(sheet.focus).isSteady;
+  const members = inFirstLine(plane).map((one) => (isBrief && one.id === 'kubectl' ? { ...one, names: [] } : one));
+  return inLine(sheet, members, line, 7, { fills: inFirstLine(plane).length > 2 }).map((member) => {
     const { x } = centre(member.area);
     const isButton = buttonsOf(plane).some(({ id }) => id === member.id);
     return isButton ? member : { ...member, wire: [point(x, line.y), point(x, serverEnd)] };

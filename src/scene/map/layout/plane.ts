@@ -18,7 +18,7 @@ import { px } from '../../kit/sheet/units.ts';
 import { isFar, roomAround } from '../../kit/staging.ts';
 import type { Member, Plane } from '../contents/plane.ts';
 import { PLATE, type Placed } from '../measures.ts';
-import { badgeIn, cardWidth, inLine, MARGIN, type PlacedMember, stripOf } from './members.ts';
+import { badgeIn, cardWidth, inLine, MARGIN, type PlacedMember, stripOf, TALL_CARD } from './members.ts';
 
 export interface PlaneLayout {
   readonly grounds: readonly Rect[];
@@ -27,6 +27,8 @@ export interface PlaneLayout {
   readonly header: Rect;
   /** The line at its foot, for the records of the nodes. */
   readonly nodes?: Rect;
+  /** Below the nodes, the room for a lone workload's records. */
+  readonly records?: Rect;
   readonly members: readonly PlacedMember[];
   readonly plates: readonly Placed<{ readonly name: string }>[];
 }
@@ -37,6 +39,7 @@ const AISLE = px(SPACE[8]);
 /** The least width that the users need above the nodes. */
 const FOR_USERS = px(300);
 const LEAST_PLATE = px(72);
+const ETCD_CAPTION = px(24);
 const WITH_REPLICAS = px(52);
 
 const inUnits = <Name extends string>(pixels: Record<Name, number>): Record<Name, number> =>
@@ -141,7 +144,14 @@ function etcdIn(
     const start = Math.max(area.x, plate.x + px(3));
     return rect(start, area.y, Math.min(right(area), right(plate) - px(3)) - start, area.height);
   });
-  return { ...placed, seats, wire: [point(x, bottom(area) - px(16)), point(x, serverEnd)] };
+  // The wire ends at the member in the middle, or else at the line between two.
+  const top = area.y + (area.height >= TALL_CARD ? ETCD_CAPTION : 0);
+  const end = seats.some((seat) => seat.x < x && x < right(seat)) ? top : (top + bottom(area)) / 2;
+  return {
+    ...placed,
+    seats: seats.map((seat) => ({ ...seat, y: top, height: bottom(area) - top })),
+    wire: [point(x, end), point(x, serverEnd)],
+  };
 }
 
 /** What stands above the API server, whose top is at `frame.y`. */

@@ -3,13 +3,14 @@
 import { bottom, clamp, type Rect, rect } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { px } from '../../kit/sheet/units.ts';
-import type { Contents } from '../contents/index.ts';
+import type { Contents, ShownRow } from '../contents/index.ts';
 import { ownersOf } from '../contents/owners.ts';
 import { isTarget } from '../contents/pod-looks.ts';
 import { hasPods } from '../contents/rows.ts';
 import { type Branch, isCalm, linesOf, treesOf } from '../contents/tree.ts';
 import { type Placed, RECORD, STEPPER, TABLE_LINE } from '../measures.ts';
 import type { PlacedBar, PlacedRow } from './rows.ts';
+import { usualChips } from './shelf.ts';
 
 export interface RowTable {
   readonly services: readonly Placed<PlacedBar>[];
@@ -48,6 +49,22 @@ export function withTables(sheet: Sheet, contents: Contents, rows: readonly Plac
   });
 }
 
+/** A lone row as it is placed on the nodes when all its records are in the API server below them. */
+export const withoutRecords = (contents: Contents): Contents => ({
+  ...contents,
+  parts: new Set([...contents.parts].filter((part) => part !== 'workloads')),
+  rows: contents.rows.map((row) => ({ ...row, chips: [] })),
+});
+
+export function withTableBelow(sheet: Sheet, contents: Contents, rows: readonly PlacedRow[], area: Rect): PlacedRow[] {
+  return rows.map((row, i) => {
+    const whole = contents.rows[i] as ShownRow;
+    const chips = usualChips(contents, whole).map((chip) => ({ ...chip, area }));
+    const bars = contents.parts.has('services') ? row.bars : [];
+    return withTable(sheet, contents, { ...row, chips, related: whole.chips }, { area, bars, isListed: false });
+  });
+}
+
 interface TableRoom {
   readonly area: Rect;
   readonly bars: readonly PlacedBar[];
@@ -72,7 +89,7 @@ function withTable(sheet: Sheet, contents: Contents, row: PlacedRow, { area, bar
 
   // A rollout, or a pod that is only a record, takes the lines of the related objects and then of the Services.
   const needed = active.length > 1 ? Math.min(2, active.length) : Number(pods.some(({ node }) => node === undefined));
-  const keeps = row.chips.filter(({ isBad }) => isBad || parts.has('all-objects'));
+  const keeps = row.chips.filter(({ isBad }) => isBad || parts.has('all-objects')).slice(0, lines);
   const forServices = lines - keeps.length - (bars.some(({ key }) => roles.concerns(key)) ? 0 : Math.min(1, needed));
   const services = bars.slice(0, Math.max(0, forServices));
   const others = row.chips.filter((chip) => !keeps.includes(chip));
