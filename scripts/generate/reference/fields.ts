@@ -71,6 +71,7 @@ function innerOf(schema: Schema, sections: Sections, path: string): [Schema, str
 
 function rowsOf({ properties = {}, required = [] }: Schema, sections: Sections, prefix = ''): string[][] {
   return Object.entries(properties).flatMap(([name, field]) => {
+    if (field.deprecated) return [];
     if (!field.description) throw new Error(`The field ${prefix}${name} has no description.`);
     const meaning = `${required.includes(name) ? '**Required.** ' : ''}${prose(field.description)}`;
     const inner = innerOf(field, sections, prefix + name);

@@ -15,12 +15,11 @@ it('has every lesson of its folders', () => {
   expect(paths.toSorted()).toEqual(lessonPaths().filter((path) => (path.split('/').at(-2) ?? '') in COURSE));
 });
 
-it.each(['basics', 'advanced'] as const)('opens every lesson of %s with the shop, and marks it strictly', (group) => {
-  for (const { title, marking, stops } of lessons.filter((_, i) => paths[i]?.includes(`/${group}/`))) {
+it.each(['basics', 'advanced'] as const)('opens every lesson of %s with the shop', (group) => {
+  for (const { title, stops } of lessons.filter((_, i) => paths[i]?.includes(`/${group}/`))) {
     // A subject that the map cannot draw gets its close-up, with the shop above it.
     const isOnMap = stops[0]?.view === 'idea/cluster' && stops[0].show?.includes('users');
     expect(isOnMap || stops[0]?.shop, title).toBe(true);
-    expect(marking, title).toBe('strict');
   }
 });
 

@@ -201,10 +201,6 @@ export interface Grade {
   readonly done: readonly boolean[];
   /** For each task and goal that the student has come to and not done, at the place of its item. */
   readonly checks: readonly (readonly Check[] | undefined)[];
-  /** The number of the rules by which it was marked. */
-  readonly rules: number;
-  /** The places of the items that another release marks otherwise, if that one may have made the file as well. */
-  readonly disputed?: readonly { readonly item: number; readonly rules: number }[];
   /** Inputs that the page does not offer at their stop. They were not replayed. */
   readonly ignored: number;
   /** Generated names in the student's commands that do not come up in the replay, which therefore differs from their run. */
@@ -287,8 +283,6 @@ export interface Doubt {
   readonly tighter?: string;
   /** Further fields in YAML that rule out wrong fixes. */
   readonly additions?: readonly string[];
-  /** Wrong fixes pass in a lesson that does not ask for strict marking. */
-  readonly isLenient?: boolean;
 }
 
 export interface Review {

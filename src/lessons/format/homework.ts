@@ -2,7 +2,7 @@
 import type { Act } from '../../model/protocol/act.ts';
 import type { SavedChoices } from '../../model/protocol/choices.ts';
 import type { Condition, Conditions } from '../../model/steps/conditions.ts';
-import type { Lesson, Stop } from './lesson.ts';
+import { type Lesson, MARKING_RULES, type Stop } from './lesson.ts';
 
 /** What a student's link or a SCORM package holds. */
 export interface Homework {
@@ -24,8 +24,6 @@ export interface LessonSignature {
   readonly given?: string;
   /** Tells apart two revisions of a lesson whose hashes are the same. The first hand-ins lack it. */
   readonly revision?: number;
-  /** The link is of an earlier release, so the student's cluster is `lenient`, whatever the teacher's lesson is by now. */
-  readonly lenient?: true;
 }
 
 /** The file that a student hands in. It is released, so fields may be added, and none may change its meaning. */
@@ -55,6 +53,9 @@ export interface HandIn {
   /** The generated names that the commands refer to, for an engine that would choose others. */
   readonly names: SavedChoices;
 }
+
+/** Whether the work was begun in a release that marked by other rules. */
+export const isOfEarlierRules = ({ rules = 0 }: HandIn): boolean => rules < MARKING_RULES;
 
 export interface Choice {
   readonly answer?: number;

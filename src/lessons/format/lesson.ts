@@ -7,8 +7,8 @@ import type { Difficulty, Domain, Topic } from './curriculum.ts';
 
 export const MAX_LESSON_BYTES = 1_000_000;
 
-/** The number of today's rules for marking. Raise it whenever the same work would get other marks. */
-export const MARKING_RULES = 4;
+/** Raise it whenever the same work would get other marks. The gradebook then tells the teacher of earlier hand-ins. */
+export const MARKING_RULES = 5;
 
 /** How many seeds `kube-orrery check` plays, unless it is told a number. */
 export const CHECKED_SEEDS = 10;
@@ -18,10 +18,8 @@ export interface Lesson {
   readonly lesson: 2;
   /** Raised when its stops are rewritten, so that a place that was saved in the old ones opens in their text. */
   readonly revision?: number;
-  /** The oldest rules by which its hand-ins are marked. */
-  readonly rules?: number;
-  /** Reading the file hands it down to each task and goal. */
-  readonly marking?: 'strict';
+  /** The hashes of an older file as it is written, where converting it has changed them. */
+  readonly hashes?: { readonly setup: string; readonly given: string };
   readonly title: string;
   readonly tagline?: string;
   readonly description?: string;
@@ -144,12 +142,9 @@ export interface Invariant {
 
 /** How a task, a goal or a task of an exam is marked, beyond its conditions. */
 export interface Marked {
-  readonly marking?: 'strict';
   readonly always?: readonly Invariant[];
-  /** Whether the work has to survive the replacement of its pods. Strict marking works that out if it is absent. */
+  /** Whether the work has to survive the replacement of its pods. Marking works that out if it is absent. */
   readonly lasts?: boolean;
-  /** A typed line counts as a change by its text. Only src/lessons/released/hand-ins.ts sets it. */
-  readonly guessesChanges?: true;
 }
 
 /** The names and values of an exercise that its reader has been given. Finding any other may be part of the work. */
@@ -268,8 +263,6 @@ export interface Goal extends Marked {
   readonly text: string;
   /** Without it, the goal is that the users' requests are answered. */
   readonly until?: Conditions;
-  /** Without `until`, the requests of scripts have to be answered as well. */
-  readonly countsScripts?: boolean;
   readonly told?: 'all';
   readonly seconds?: number;
   readonly also?: Conditions;

@@ -39,7 +39,7 @@ export function checksOf(watch: Watch, conditions: Conditions, failure?: FailedA
     const seen = named && condition.strict ? inEffect(cluster, named, watch.earlier) : named;
     if (named !== undefined && Object.keys(where).length > 0)
       return Object.entries(where).map(([field, test]) => {
-        const isMet = hasFields(seen, { [field]: test }, condition.literal);
+        const isMet = hasFields(seen, { [field]: test });
         const lacksPods = !isMet && field.startsWith('status.') && WORKLOADS.includes(named.kind);
         const cause = lacksPods ? causeOf(cluster, watch.start, { ...podsOfWorkload(named), are: 'ready' }) : undefined;
         return { condition, field, wanted, isMet, count: Number(isMet), instead: textAt(seen, field), cause };

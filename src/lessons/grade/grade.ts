@@ -34,9 +34,7 @@ import { streakOf } from '../mark/goals.ts';
 import { exercisesOf, followInvariants, withFindingsOf } from '../mark/invariants.ts';
 import { tickTasks } from '../mark/tasks.ts';
 import { enter, play } from '../play/stops.ts';
-import { possibleRulesOf, underRules } from '../released/hand-ins.ts';
 import { checksOf } from './checks.ts';
-import { likeliestOf } from './disputes.ts';
 
 /** About three hours of an ordinary cluster. A file that asks for more is marked as far as that. */
 const MOST_MS = 3 * 3_600_000;
@@ -54,23 +52,11 @@ function lookEveryMs(sinceInputMs: number): number {
   return sinceInputMs < 60_000 ? 2_000 : 10_000;
 }
 
-/** Only marking has a limit on its work. A run that is shown is whole, because a student goes on from its end. */
+/**
+ * A task counts if it is done in any version of the work. Only marking has a limit on its work: a run that is shown is
+ * whole, because a student goes on from its end.
+ */
 export function gradeOf(question: GradeQuestion, allowance: Allowance = { limit: USUAL_LIMIT }): Grade {
-  const { lesson, work, withRun } = question;
-  const possible = possibleRulesOf(work, lesson).slice(0, withRun ? 1 : undefined);
-  const readings = possible.map((rules) => ({ rules, lesson: underRules(lesson, rules, work) }));
-  // Most lessons are read alike by several releases, and one replay does for those.
-  const texts = readings.map((one) => JSON.stringify(one.lesson));
-  const grades = readings
-    .filter((_, i) => texts.indexOf(texts[i] as string) === i)
-    .map((one) => ({ ...bestReplayOf({ ...question, lesson: one.lesson }, allowance), rules: one.rules }));
-  return likeliestOf(grades, itemsOf(lesson), work);
-}
-
-type Replayed = Omit<Grade, 'rules'>;
-
-/** A task counts if it is done in any version of the work. */
-function bestReplayOf(question: GradeQuestion, allowance: Allowance): Replayed {
   const { lesson, work, withRun } = question;
   const items = itemsOf(lesson);
   let grade = replayOf(question, allowance);
@@ -99,7 +85,7 @@ function replayOf(
   { lesson, work, withRun }: GradeQuestion,
   allowance: Allowance,
   closeStops: readonly number[] = [],
-): Replayed {
+): Grade {
   const seed = lesson.cluster?.seed ?? (lesson.vary === undefined ? 1 : work.seed);
   const options = { ...lesson.cluster, seed };
   const cluster = createCluster(options, work.names);

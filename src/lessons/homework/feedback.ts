@@ -86,8 +86,10 @@ function feedbackOf(lesson: Lesson, row: Row, work: HandIn, hasSolutions: boolea
             (grade?.done[i] ? '' : why) +
             (isEarned || !hasSolutions ? '' : ofSolution(stop, item));
       const changed = isOwn ? paragraph(TEXT.feedback.changed(automaticOf(row, item, i), earned)) : '';
+      const wasTicked = row.lost?.some((one) => one.wasTicked && one.item.label === item.label);
+      const stricter = wasTicked && !isEarned ? paragraph(TEXT.feedback.stricter) : '';
       const comment = paragraph(row.corrections?.[item.label]?.comment?.trim(), TEXT.feedback.comment);
-      return `<section class="${look}">${body}${changed}${comment}</section>`;
+      return `<section class="${look}">${body}${stricter}${changed}${comment}</section>`;
     });
     if (sections.length === 0) return [];
     // The closing sentence of tasks tells what the student has achieved.

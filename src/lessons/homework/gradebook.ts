@@ -13,12 +13,12 @@ import {
 } from '../format/homework.ts';
 import { DONT_KNOW, type Lesson, type Stop } from '../format/lesson.ts';
 import { variablesOf } from '../format/variation.ts';
-import { RELEASES } from '../released/hand-ins.ts';
 import { lineOf } from './check-lines.ts';
 import { likenessOf, tracesOf } from './copies.ts';
 import { plainName, readHandIn } from './hand-in.ts';
 import { signatureOf } from './homework.ts';
 import { TEXT } from './homework-text.ts';
+import { type LostTask, lostTasksOf } from './lost-tasks.ts';
 
 /** What a teacher has changed or added, by the label of the item. */
 export type Corrections = Readonly<Record<string, { readonly points?: number; readonly comment?: string } | undefined>>;
@@ -35,6 +35,7 @@ export interface Row {
   /** They are counted in `points`. */
   readonly corrections?: Corrections;
   readonly notes: readonly string[];
+  readonly lost?: readonly LostTask[];
 }
 
 /** The text of a file, or why it cannot be marked. */
@@ -103,12 +104,12 @@ function withTwins(lesson: Lesson, rows: readonly Row[]): Row[] {
 
 export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
   const { done, ignored, unknown, crashed, end } = grade;
+  const lost = row.work ? lostTasksOf(lesson, row.work, grade) : [];
   const notes = [
     ...(ignored > 0 ? [TEXT.notes.ignored(ignored)] : []),
     ...unknown.slice(0, 1).map((name) => TEXT.notes.unknownName(plainName(name))),
     ...(unknown.length === 0 && mayHaveOtherFiles(row, lesson, done) ? [TEXT.notes.filesUnknown] : []),
-    ...disputesIn(lesson, grade),
-    ...otherTicksIn(row, lesson, grade),
+    ...otherTicksIn(row, lesson, grade, lost),
     ...repeatedMistakesIn(row, lesson, grade),
     ...(crashed ? [TEXT.notes.crashed(crashed)] : []),
     ...(end ? [TEXT.notes[end.why](end.stop + 1)] : []),
@@ -116,36 +117,34 @@ export function withGrade(row: Row, lesson: Lesson, grade: Grade): Row {
   return {
     ...row,
     grade,
+    lost,
     points: itemsOf(lesson).map(({ points }, i) => (done[i] ? points : 0)),
     notes: [...row.notes, ...notes],
   };
 }
 
-function disputesIn(lesson: Lesson, { done, rules, disputed = [] }: Grade): string[] {
-  const items = itemsOf(lesson);
-  return disputed.map((other) => {
-    const { kind, label } = items[other.item] as Item;
-    return TEXT.notes.disputed({
-      item: TEXT.items[kind](label),
-      isDone: done[other.item] === true,
-      used: RELEASES[rules] ?? '',
-      other: RELEASES[other.rules] ?? '',
-    });
-  });
-}
-
-/** Where the student has seen something else than the marks say. */
-const otherTicksIn = ({ work }: Row, lesson: Lesson, { done }: Grade): string[] =>
+/** Where the student has seen something else than the marks say, apart from the tasks that are `lost`. */
+const otherTicksIn = ({ work }: Row, lesson: Lesson, { done }: Grade, lost: readonly LostTask[]): string[] =>
   itemsOf(lesson).flatMap(({ kind, label }, i) =>
-    work?.ticks?.[label] === !done[i] ? TEXT.notes[done[i] ? 'notTicked' : 'onlyTicked'](TEXT.items[kind](label)) : [],
+    work?.ticks?.[label] === !done[i] && !lost.some(({ item }) => item.label === label)
+      ? TEXT.notes[done[i] ? 'notTicked' : 'onlyTicked'](TEXT.items[kind](label))
+      : [],
   );
+
+/** The lost tasks for which the teacher has not set points. */
+export const undecidedIn = ({ lost = [], corrections }: Row): LostTask[] =>
+  lost.filter(({ item }) => corrections?.[item.label]?.points === undefined);
 
 /** Whether a written answer still waits for the teacher's points. */
 export const isUnread = ({ work, corrections }: Row, { isWritten, stop, label }: Item): boolean =>
   Boolean(isWritten && writtenAt(work, stop)) && corrections?.[label]?.points === undefined;
 
 export const notesOf = (row: Row, items: readonly Item[]): string =>
-  [...row.notes, ...(items.some((item) => isUnread(row, item)) ? [TEXT.notes.unread] : [])].join(' ');
+  [
+    ...undecidedIn(row).map(({ note }) => note),
+    ...row.notes,
+    ...(items.some((item) => isUnread(row, item)) ? [TEXT.notes.unread] : []),
+  ].join(' ');
 
 /** Tasks that a student has worked on, and lost only to a wrong value that an earlier task was lost to as well. */
 function repeatedMistakesIn({ work }: Row, lesson: Lesson, { checks }: Grade): string[] {

@@ -142,7 +142,7 @@ const isTime = (ms: unknown): boolean => typeof ms === 'number' && ms >= 0 && Nu
 
 function damagedField(file: HandIn): string | undefined {
   const { rules = MARKING_RULES, of, seed, stops, earlier, written, versions = [] } = file;
-  if (rules !== MARKING_RULES) return 'rules';
+  if (!Number.isInteger(rules)) return 'rules';
   if (![of?.title, of?.stops, of?.setup].every((one) => typeof one === 'string')) return 'of';
   if (!Number.isSafeInteger(seed)) return 'seed';
   if (!Object.values(earlier ?? {}).every((choice) => Number.isInteger(choice?.answer))) return 'earlier';

@@ -8,14 +8,10 @@ import type { Lesson } from '../format/lesson.ts';
 export const TEXT = catalogue('homework', english);
 
 export function textOfDoubt(doubt: Doubt): string {
-  const { kind, about, part, passedBy = [], tighter, additions = [], isLenient } = doubt;
+  const { kind, about, part, passedBy = [], tighter, additions = [] } = doubt;
   if (kind !== 'wrong-work' && kind !== 'wrong-fix') return TEXT.doubts[kind](doubt);
   const ways = passedBy.map(textOfWork).join('; ');
-  const sentences = [
-    part && TEXT.wrongWork.repeats(about, part),
-    ways && TEXT.wrongWork.passes(about, ways),
-    isLenient && TEXT.wrongWork.lenient,
-  ];
+  const sentences = [part && TEXT.wrongWork.repeats(about, part), ways && TEXT.wrongWork.passes(about, ways)];
   const advice = [
     tighter && TEXT.wrongWork.instead(tighter),
     additions.length > 0 && TEXT.wrongWork.add(additions.join('\n')),

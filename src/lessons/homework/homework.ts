@@ -14,7 +14,7 @@ import { hashOf } from '../format/variation.ts';
  */
 export type Marking = 'safe' | 'tasks' | 'hints' | 'all';
 
-const OF_LESSON = ['lesson', 'rules', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster'] as const;
+const OF_LESSON = ['lesson', 'title', 'tagline', 'description', 'minutes', 'parts', 'cluster'] as const;
 const OF_STOP = [
   'name',
   'prepare',
@@ -40,7 +40,7 @@ const OF_WORK = [
   'shop',
   'speed',
 ] as const;
-const OF_MARKING = ['marking', 'always', 'lasts', 'told'] as const;
+const OF_MARKING = ['always', 'lasts', 'told'] as const;
 
 const pick = <T extends object, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> =>
   Object.fromEntries(keys.flatMap((key) => (from[key] === undefined ? [] : [[key, from[key]]]))) as Pick<T, Key>;
@@ -180,15 +180,15 @@ function tasksOf(tasks: readonly Task[], { question }: Stop, marking: Marking): 
 
 function goalOf(goal: Goal, marking: Marking): Goal {
   const isShown = goal.told === 'all' || marking !== 'safe';
-  const shown = isShown ? pick(goal, ['until', 'also', 'countsScripts', ...OF_MARKING]) : { until: WITHHELD };
+  const shown = isShown ? pick(goal, ['until', 'also', ...OF_MARKING]) : { until: WITHHELD };
   return { ...pick(goal, ['text', 'seconds']), ...shown, hints: [], solution: [] };
 }
 
 /** It is in the student's link, so it hashes nothing secret: a hash of the right answers could be found by trying. */
-export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'revision' | 'lenient'>> {
+export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'revision'>> {
   const { title, cluster, vary, stops } = lesson;
   const files = studentFilesOf(lesson);
-  // Reading a file may set `literal` and `lenient`, which must not make it another lesson.
+  // Released versions left the removed options `literal` and `lenient` out of their hashes.
   const asWritten = (key: string, value: unknown): unknown => (key === 'literal' && value === true ? undefined : value);
   const { lenient, ...written } = cluster ?? {};
   const options = lenient !== undefined && Object.keys(written).length === 0 ? undefined : cluster && written;
@@ -205,5 +205,6 @@ export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'rev
     stops: hash(stops.map(({ name }) => name)),
     setup: hash([options, vary, setup]),
     given: hash([texts, given]),
+    ...lesson.hashes,
   };
 }

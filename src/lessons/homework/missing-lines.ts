@@ -43,8 +43,7 @@ function sentenceOf(check: Check, told: Told): string {
   if (objects?.includes('/')) return ofObject(check, told);
   if (stoppedApps !== undefined && !isWanted) return WORDS.stopped;
   if (ran !== undefined && String(wanted).startsWith('0..')) return WORDS.noTries;
-  if (ran !== undefined && isWanted)
-    return ifTold(ran, told) ? WORDS.notRun(ran, condition.strict === true || !condition.literal) : WORDS.other;
+  if (ran !== undefined && isWanted) return ifTold(ran, told) ? WORDS.notRun(ran) : WORDS.other;
   if ((can ?? condition.canBeyond) !== undefined) return WORDS.permission(isWanted);
   const to = reaches ?? connects;
   if (to !== undefined) {

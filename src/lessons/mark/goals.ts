@@ -26,12 +26,9 @@ export function streakOf(cluster: SimulatedCluster, { stop, names, files }: Stop
   return failure ? { seconds: 0, lacksRest: false, isMet: false, failure } : streak;
 }
 
-function streakNow(
-  watch: Watch,
-  { until, also, unmetIf, countsScripts, seconds: wanted = GOAL_SECONDS }: Goal,
-): Streak {
+function streakNow(watch: Watch, { until, also, unmetIf, seconds: wanted = GOAL_SECONDS }: Goal): Streak {
   const { cluster, start } = watch;
-  const seconds = until === undefined ? secondsAnswered(cluster, countsScripts) : wanted;
+  const seconds = until === undefined ? secondsAnswered(cluster) : wanted;
   if (seconds === 0 || !watch.holds(until)) return { seconds: 0, lacksRest: false, isMet: false };
   if (!watch.holds(also)) {
     const fitting = unmetIf?.find(({ when }) => watch.holds(when));

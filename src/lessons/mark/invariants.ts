@@ -50,7 +50,7 @@ function rulesOf(exercise: Exercise, start: SimulatedCluster): Rule[] {
       holds: (watch) => watch.holds(holds),
     }),
   );
-  return exercise.marking ? [...written, ...rulesForApps(conditionsOf(exercise), start)] : written;
+  return [...written, ...rulesForApps(conditionsOf(exercise), start)];
 }
 
 /** `stoppedApps: all` excuses a gap that the usual work causes: in a single pod, a Recreate, or on a node to be emptied. */

@@ -3,12 +3,11 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { stringsIn } from '../../model/api/unvalidated.ts';
-import { seemsToChange } from '../../model/released/typed-line.ts';
 import { type Condition, hasMeasure, leavesOf } from '../../model/steps/conditions.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from '../../runs/steps/counting.ts';
 import { fieldAt, isWithin } from '../../runs/steps/fields.ts';
 import { ownObjectsOf } from '../../runs/steps/own-objects.ts';
-import { changingLinesSince, commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
+import { changingLinesSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
 import type { Watch } from '../../runs/steps/watch.ts';
 import type { Exercise } from '../format/exercises.ts';
 import { conditionsOf } from './invariants.ts';
@@ -47,8 +46,8 @@ const isReplaceable = ({ metadata }: Pod): boolean =>
   metadata.ownerReferences?.some(({ kind }) => ['ReplicaSet', 'StatefulSet', 'DaemonSet'].includes(kind)) === true;
 
 export function lastingConditionsOf(exercise: Exercise, isGoal: boolean): Condition[] {
-  const { marking, lasts, solution } = exercise;
-  if (!(lasts ?? marking)) return [];
+  const { lasts, solution } = exercise;
+  if (lasts === false) return [];
   const all = [...(isGoal && !('until' in exercise && exercise.until) ? [SERVED] : []), ...conditionsOf(exercise)];
   const states = all.filter((one) => !leavesOf(one).some(looksBack));
   if (lasts) return states;
@@ -57,22 +56,11 @@ export function lastingConditionsOf(exercise: Exercise, isGoal: boolean): Condit
 }
 
 /** The pods that the conditions are about, that the reader has worked on by hand, or whose address is relied on. */
-export function podsConcerned(
-  { cluster, start }: Watch,
-  conditions: readonly Condition[],
-  exercise: Exercise,
-  isGoal: boolean,
-): Pod[] {
+export function podsConcerned({ cluster, start }: Watch, conditions: readonly Condition[], isGoal: boolean): Pod[] {
   const meant = new Set(conditions.flatMap(leavesOf).flatMap((one) => podsMeantBy(cluster, one).map(nameOf)));
   if (meant.size === 0) return [];
   const wordsIn = (text: string): Set<string> => new Set(text.match(/(?<![=\w.-])[\w.-]+/g));
-  const lengths = terminalLengths(start);
-  const lines = exercise.guessesChanges
-    ? commandsSince(cluster, lengths)
-        .map(({ line }) => line)
-        .filter(seemsToChange)
-    : changingLinesSince(cluster, lengths);
-  const typed = wordsIn(lines.join(' '));
+  const typed = wordsIn(changingLinesSince(cluster, terminalLengths(start)).join(' '));
   // The lesson's users would stop with the pod that they call from. A pod's own calls go on in its replacement.
   const senders = cluster.users().flatMap(({ spec, isScript }) => (isScript || spec.fromWorkload ? [] : [spec.from]));
   const named = wordsIn(stringsIn([conditions, senders]).join(' '));

@@ -3,7 +3,6 @@
 import { type Act, lastTypedWriteAt, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LESSON_PROGRAM } from '../../model/machines/address.ts';
-import { seemsToChange } from '../../model/released/typed-line.ts';
 import { type Condition, isTriedInCopy } from '../../model/steps/conditions.ts';
 import { unlessStuck } from '../../model/steps/setback.ts';
 import type { Files } from '../../model/steps/steps.ts';
@@ -55,11 +54,10 @@ const solutions = new WeakMap<SimulatedCluster, Map<string, Trial | undefined>>(
 
 const keyOf = ({ since }: Watch, exercise: Exercise): string => JSON.stringify([since, conditionsOf(exercise)]);
 
-function lastChangeIn({ kernel, faults }: SimulatedCluster, { guessesChanges }: Exercise): string {
+function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
   const wroteAt = lastTypedWriteAt(kernel) ?? Number.NEGATIVE_INFINITY;
   const act = kernel.log.acts.findLast(({ body, dueAt }) => {
     if (body.type !== 'typed') return true;
-    if (guessesChanges) return body.text.trim().split('\n').some(seemsToChange);
     // Ctrl-C is no line, and may end something that the cluster has felt.
     return dueAt <= wroteAt || !body.text.endsWith('\n');
   });
@@ -78,7 +76,7 @@ const deletionOf = (pod: string): Act => ({
 });
 
 function tryReplacing(watch: Watch, conditions: readonly Condition[], repair: Repair, seeksFlaws = true): Trial {
-  const concerned = podsConcerned(watch, conditions, repair.exercise, repair.isGoal ?? false);
+  const concerned = podsConcerned(watch, conditions, repair.isGoal ?? false);
   const flaw = seeksFlaws ? flawOf(watch, conditions, concerned) : undefined;
   if (flaw) return { pods: [], lost: conditions.map((one) => JSON.stringify(one)), flaw };
   const pods = concerned.map(nameOf);
@@ -143,7 +141,7 @@ function tryRepair(watch: Watch, repair: Repair, conditions: readonly Condition[
 
 function verdictOf(watch: Watch, exercise: Exercise): Verdict | undefined {
   const known = verdicts.get(watch.cluster)?.get(keyOf(watch, exercise));
-  return known && known.change === lastChangeIn(watch.cluster, exercise) ? known : undefined;
+  return known && known.change === lastChangeIn(watch.cluster) ? known : undefined;
 }
 
 /** The conditions that hold now and would not last. Only those `among` some are tried, if these are given. */
@@ -154,7 +152,7 @@ export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly 
   if (conditions.length === 0) return [];
   let verdict = verdictOf(watch, exercise);
   if (verdict === undefined) {
-    verdict = { ...tryRepair(watch, repair, conditions), change: lastChangeIn(cluster, exercise) };
+    verdict = { ...tryRepair(watch, repair, conditions), change: lastChangeIn(cluster) };
     stopIfPartMissed();
     verdicts.set(cluster, (verdicts.get(cluster) ?? new Map()).set(keyOf(watch, exercise), verdict));
   }
@@ -175,5 +173,5 @@ export function showRelapse(host: StepHost, watch: Watch, exercise: Exercise): v
   if (!verdict?.lost.length || verdict.pods.length === 0 || verdict.isShown) return;
   for (const pod of verdict.pods) host.input(deletionOf(pod), () => {});
   verdict.isShown = true;
-  verdict.change = lastChangeIn(host.cluster, exercise);
+  verdict.change = lastChangeIn(host.cluster);
 }

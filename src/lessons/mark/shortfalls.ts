@@ -147,11 +147,11 @@ function ofAbsent({ cluster, start }: Span, condition: Condition, wasThere: bool
 
 /** The fields that none of the candidates, which are the newest first, has right. */
 function ofFields(
-  { where = {}, literal }: Condition,
+  { where = {} }: Condition,
   candidates: readonly KubernetesObject[],
   before: readonly KubernetesObject[],
 ): Part[] {
-  const has = (object: unknown, path: string): boolean => hasFields(object, { [path]: where[path] ?? '' }, literal);
+  const has = (object: unknown, path: string): boolean => hasFields(object, { [path]: where[path] ?? '' });
   const failing = Object.keys(where).filter(
     (path) => !path.endsWith('*.*') && !candidates.some((one) => has(one, path)),
   );

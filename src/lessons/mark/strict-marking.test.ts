@@ -26,11 +26,10 @@ import { playAttempt } from './test-attempt.ts';
 type Entered = readonly [SimulatedCluster, StopData];
 
 const builtIn = (name: string): Lesson => lessonOf(readFileSync(`src/lessons/course/${name}.yaml`, 'utf8'));
-const lessonWith = (stop: object, isStrict = true, format = 2): Lesson =>
+const lessonWith = (stop: object, format = 2): Lesson =>
   lessonOf(
     JSON.stringify({
       lesson: format,
-      ...(isStrict && { marking: 'strict' }),
       title: 'Lab',
       cluster: { workers: 2 },
       stops: [{ name: 'One', ...stop }],
@@ -90,8 +89,8 @@ describe('a fix must last', () => {
 
   it('in a task, if the file asks for that', () => {
     expect(outcomeOf(entered(lessonWith({ prepare, tasks: [task] })), BY_HAND)).toBe('relapse');
-    expect(outcomeOf(entered(lessonWith({ prepare, tasks: [task] }, false)), BY_HAND)).toBe('passes');
-    for (const other of [{ lasts: false }, { solution: [BY_HAND] }])
+    expect(outcomeOf(entered(lessonWith({ prepare, tasks: [{ ...task, lasts: false }] })), BY_HAND)).toBe('passes');
+    for (const other of [{ solution: [BY_HAND] }])
       expect(outcomeOf(entered(lessonWith({ prepare, tasks: [{ ...task, ...other }] })), BY_HAND)).toBe('passes');
   });
 
@@ -211,15 +210,14 @@ it.each(
     1,
   ),
 )('homework of format 1 is marked as its text means it: $text', ({ lazy, unusual, ...task }) => {
-  const earns = (line: string, isStrict: boolean): boolean | undefined => {
+  const earns = (line: string): boolean | undefined => {
     const lesson = lessonWith(
       { prepare: ['kubectl create deployment api --image=nginx:1.27 --replicas=3'], tasks: [task] },
-      isStrict,
       1,
     );
     return gradeOf({ lesson, work: new Student(lesson).type(line, 20).handIn() }).done[0];
   };
-  expect([earns(lazy, false), earns(lazy, true), earns(unusual, true)]).toEqual([true, false, true]);
+  expect([earns(lazy), earns(unusual)]).toEqual([false, true]);
 });
 
 it('a refused goal gives the reason that fits, if it has one', () => {

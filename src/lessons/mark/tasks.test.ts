@@ -6,7 +6,7 @@ import { createCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { errorIn } from '../../model/text/common-mistakes.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
-import { outputSince } from '../../runs/steps/typed-commands.ts';
+import { commandsSince } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Stop } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
@@ -85,7 +85,11 @@ it.each([
   const performer = new Performer(host, {});
   performer.inTurn([podWith(''), line], 'test');
   expect(markTasks(performer.watch, lessonOf(TEXT).stops[0]?.tasks ?? [])[0]?.mistake).toBe(mistake);
-  const error = errorIn(outputSince(host.cluster, {}, true).join('\n'));
+  const error = errorIn(
+    commandsSince(host.cluster, {}, true)
+      .map(({ output }) => output)
+      .join('\n'),
+  );
   expect(error).toContain(reason);
   expect(error?.length).toBeLessThan(165);
 });

@@ -34,8 +34,7 @@ function tickOf(watch: Watch, task: Task, earlier: readonly Task[], hasTurn: boo
   if (breach) return { isDone: false, failure: breach };
   const early = before?.early;
   if (!hasTurn) {
-    const isAhead =
-      early === undefined ? task.marking && isEarly(watch, task, earlier.at(-1) as Task) : watch.holds(signsOf(task));
+    const isAhead = early === undefined ? isEarly(watch, task, earlier.at(-1) as Task) : watch.holds(signsOf(task));
     return { isDone: false, ...(isAhead && { early: tallyOf(watch, task) }) };
   }
   if (watch.holds(task.until)) {

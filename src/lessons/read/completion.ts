@@ -1,5 +1,5 @@
 import { keysAtEnd } from '../../model/text/yaml-keys.ts';
-import { fieldOf, formOf, type Schema } from '../../runs/schema/forms.ts';
+import { fieldOf, formOf, presentFieldsOf, type Schema } from '../../runs/schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 
 export interface Offer {
@@ -19,7 +19,7 @@ export function offersAfter(text: string): readonly Offer[] {
   const words = formWithin(schema, 'string');
   const values = (words?.enum ?? words?.examples ?? []).map((value) => ({ label: String(value) }));
   if (isValue) return values;
-  const fields = Object.entries(formWithin(schema, 'object')?.properties ?? {});
+  const fields = presentFieldsOf(formWithin(schema, 'object'));
   return [...fields.map(([label, { description }]) => ({ label, apply: `${label}: `, info: description })), ...values];
 }
 

@@ -1,6 +1,6 @@
 import { isTriedInCopy } from '../../model/steps/conditions.ts';
 import { type Files, filled, type Step } from '../../model/steps/steps.ts';
-import { type Complaint, complaintsOf } from '../../runs/schema/check.ts';
+import { type Complaint, complaintsOf, removedIn } from '../../runs/schema/check.ts';
 import { typeOf } from '../../runs/schema/forms.ts';
 import {
   documentsIn,
@@ -22,12 +22,15 @@ import {
   type Variation,
 } from '../format/lesson.ts';
 import { MISCONCEPTIONS } from '../format/misconceptions.ts';
-import { withMarking } from '../format/strict-marking.ts';
+import { withStrictConditions } from '../format/strict-marking.ts';
 import { variablesOf } from '../format/variation.ts';
 import { upgradedFile } from '../released/upgrade.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 
-export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly Mistake[] };
+/** `notes` are about the options in the file that have been removed. */
+export type Read =
+  | { readonly lesson: Lesson; readonly notes: readonly Mistake[] }
+  | { readonly mistakes: readonly Mistake[] };
 
 /** Reads the text of a lesson file; those of the `examples` that it applies by name become files of its own. */
 export function readLesson(text: string, examples: Files = {}): Read {
@@ -42,8 +45,9 @@ export function readLesson(text: string, examples: Files = {}): Read {
   const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
   const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
-  if (complaints.length === 0) return { lesson: withMarking(upgradedFile(whole)) };
-  return { mistakes: mistakesIn(document, complaints) };
+  if (complaints.length > 0) return { mistakes: mistakesIn(document, complaints) };
+  const notes = mistakesIn(document, [...removedIn(lesson, LESSON_SCHEMA)]);
+  return { lesson: withStrictConditions(upgradedFile(whole)), notes };
 }
 
 /** What is wrong with some fields of a lesson, if anything. */

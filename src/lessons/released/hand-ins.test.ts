@@ -1,19 +1,20 @@
 // @module-tag slow
 
-/** The expected marks of rules 1 to 3 are those that the releases themselves have given for this work. */
+/** The hand-ins of earlier releases are marked by today's rules, and the teacher is told what that costs. */
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { loadAllParts } from '../../engine/parts.ts';
-import type { Pod } from '../../model/api/generated/types.ts';
 import type { HandIn, StudentInput } from '../format/homework.ts';
-import type { Lesson } from '../format/lesson.ts';
+import { type Lesson, MARKING_RULES } from '../format/lesson.ts';
 import { gradeOf } from '../grade/grade.ts';
 import { Student } from '../grade/test-student.ts';
-import { csvOf, type Row, rowsOf, withGrade } from '../homework/gradebook.ts';
+import { csvOf, type Row, rowsOf, withCorrections, withGrade } from '../homework/gradebook.ts';
 import { withLaterStops } from '../homework/hand-in.ts';
 import { homeworkOf, signatureOf } from '../homework/homework.ts';
 import { lessonOf } from '../homework/test-example.ts';
+import { clusterFor, flawsInPlay } from '../prove/proof.ts';
+import { readLesson } from '../read/read.ts';
 import { readHomework } from '../read/read-homework.ts';
 
 const FOLDER = 'src/testing/testdata/released/lessons/';
@@ -55,49 +56,61 @@ function rowOf(fields: Partial<HandIn>, lesson: Lesson = LESSON): Row {
   return row.work ? withGrade(row, lesson, gradeOf({ lesson, work: row.work })) : row;
 }
 
-const disputesIn = ({ notes }: Row): string[] => notes.filter((note) => note.includes('releases disagree'));
+const lostIn = ({ lost = [] }: Row): string[] => lost.map(({ item }) => item.label);
 
 beforeAll(loadAllParts);
 
-it.each<[string, Partial<HandIn>, number[]]>([
-  ['dbdfc09f, which has no hash of the files', { of: FIRST_SIGNATURE }, [1, 1, 0, 1, 1, 1, 0]],
-  ['17140cd0, whose page showed no tick for the echo', { ticks: { '1.1': false } }, [0, 0, 1, 0, 0, 0, 0]],
-  ['c8ab79a5, whose page showed one', { ticks: { '1.1': true } }, [1, 1, 1, 0, 0, 0, 1]],
-  ['c8ab79a5, which names a revision', { of: { ...SIGNATURE, revision: 1 } }, [1, 1, 1, 0, 0, 0, 1]],
-  ['today', { rules: 4 }, [0, 1, 1, 0, 0, 0, 1]],
-])('a hand-in of %s gets its marks', (_, fields, points) => {
+it.each<[string, Partial<HandIn>, string[]]>([
+  ['dbdfc09f, which has no ticks', { of: FIRST_SIGNATURE }, ['1.1', '1.2']],
+  ['17140cd0, whose page showed no tick', { ticks: { '1.1': false, '1.2': false } }, []],
+  ['c8ab79a5, whose page ticked off the echo and the dry run', { ticks: { '1.1': true, '1.2': true } }, ['1.1', '1.2']],
+  ['1.1.0, whose page ticked off the dry run', { rules: 4, ticks: { '1.1': false, '1.2': true } }, ['1.2']],
+  ['today', { rules: MARKING_RULES }, []],
+])('a hand-in of %s gets the same marks, and its lost tasks are flagged', (_, fields, lost) => {
   const row = rowOf(fields);
-  expect([row.points, disputesIn(row)]).toEqual([points, []]);
+  expect([row.points, lostIn(row)]).toEqual([[0, 0, 1, 0, 0, 0, 1], lost]);
 });
 
-it('the marks say so if the release cannot be told, but only for the items on which releases disagree', () => {
-  const row = rowOf({ stops: [{ ...TASKS, inputs: TASKS.inputs.filter((_, i) => i === 0 || i === 2) }], ticks: {} });
+it('the CSV gives the reason for a lost task until the teacher has decided, and a stored mark stands', () => {
+  const row = rowOf({ stops: [TASKS], ticks: { '1.1': true, '1.2': false } });
   const note =
-    'The file does not say which release of Orrery made it, and the releases disagree. Task 1.1 counts here, as in c8ab79a5, but did not in 17140cd0.';
-  expect([row.points, row.notes]).toEqual([[1, 0, 1, 0, 0, 0, 0], [note]]);
-  expect(csvOf(LESSON, [row])).toContain(note);
-  expect(rowOf({ stops: [{ ms: 3_000, inputs: [typing(1, 'kubectl create configmap mine')] }] })).toMatchObject({
-    points: [1, 0, 0, 0, 0, 0, 0],
-    notes: [],
-  });
+    /Task 1\.1 was ticked off for the student, but fails under today’s rules\. .*kubectl create configmap.*“echo”/;
+  expect(row.notes).toEqual([]);
+  expect(csvOf(LESSON, [row])).toMatch(note);
+  expect(csvOf(LESSON, [withCorrections(row, LESSON, { '1.1': { comment: 'Hm.' } })])).toMatch(note);
+  for (const points of [0, 0.5, 1]) {
+    const decided = withCorrections(row, LESSON, { '1.1': { points } });
+    expect(decided.points?.[0]).toBe(points);
+    expect(csvOf(LESSON, [decided])).not.toMatch(note);
+  }
 });
 
-it('a lesson that only c8ab79a5 could read tells the release', () => {
-  const row = rowOf({ stops: [TASKS] }, lessonOf(`marking: strict\n${TEXT}`));
-  expect([row.points?.slice(0, 2), disputesIn(row)]).toEqual([[1, 1], []]);
+it('a tick in a file of today is not blamed on the rules', () => {
+  const row = rowOf({ rules: MARKING_RULES, stops: [TASKS], ticks: { '1.1': true } });
+  expect([lostIn(row), row.notes]).toEqual([[], [expect.stringContaining('does not meet this lesson’s conditions')]]);
+  expect(rowOf({ rules: MARKING_RULES + 1 }).notes).toEqual(['The file is from a later version of Orrery.']);
 });
 
-it('a file cannot claim older rules, nor be older than its lesson', () => {
-  expect(rowOf({ rules: 3 }).notes).toEqual(['The file is damaged at rules.']);
-  expect(rowOf({ rules: 5 }).notes).toEqual(['The file is from a later version of Orrery.']);
-  const row = rowOf({ of: FIRST_SIGNATURE, stops: [TASKS] }, lessonOf(`rules: 4\n${TEXT}`));
-  expect(row.points).toEqual([0, 1, 1, 0, 0, 0, 0]);
-});
-
-it('new work records its rules, and work that was begun earlier goes on without them', () => {
+it('new work records its rules, and work that was begun earlier stays an earlier hand-in', () => {
   const work = new Student(LESSON).type('echo kubectl create configmap', 2).handIn();
-  expect([work.rules, rowOf(work).points?.[0]]).toEqual([4, 0]);
+  expect([work.rules, rowOf(work).points?.[0]]).toEqual([MARKING_RULES, 0]);
   expect(withLaterStops(work, { ...work, rules: undefined }).rules).toBeUndefined();
+});
+
+const lessonWith = (task: object): Lesson =>
+  lessonOf(JSON.stringify({ lesson: 2, title: 'A', stops: [{ name: 'A', tasks: [{ text: 'Do it.', ...task }] }] }));
+const CREATE = 'kubectl create configmap menu';
+
+it.each([
+  [CREATE, CREATE, 1],
+  [CREATE, `${CREATE} --dry-run=client -o yaml | kubectl apply -f -`, 1],
+  [CREATE, `${CREATE} --dry-run=client`, 0],
+  [CREATE, `${CREATE} --dry-run=server -o name`, 0],
+  [CREATE, 'echo configmap/menu', 0],
+  [`${CREATE} --dry-run=client -o name`, `${CREATE} -o name --dry-run=client`, 1],
+])('"output" with the solution %s gives %s %i points', (solution, line, points) => {
+  const lesson = lessonWith({ until: { output: 'configmap/menu' }, solution: [solution] });
+  expect(rowOf(new Student(lesson).type(line, 2).handIn(), lesson).points).toEqual([points]);
 });
 
 it.each([
@@ -109,47 +122,55 @@ it.each([
   expect(rowOf(new Student(lesson).type(line, 2).handIn(), lesson).points).toEqual([points]);
 });
 
-it('an older lesson whose own command meets "ran" only by its text keeps its signature', () => {
-  const stop = '{ name: A, do: [kubectl get pods | grep a], until: { ran: kubectl get grep } }';
-  const older = lessonOf(`lesson: 1\ntitle: A\nstops: [${stop}]`);
-  expect(older.stops[0]?.until).toEqual({ ran: 'kubectl get grep', literal: true });
-  expect(signatureOf(older)).toEqual(signatureOf(lessonOf(`lesson: 1\nrules: 4\ntitle: A\nstops: [${stop}]`)));
+it.each([
+  ['kubectl get nodes | grep worker', 'kubectl get grep'],
+  ['ls ~/.kube', 'ls ~/.kube'],
+  [`${CREATE} --dry-run=client`, 'kubectl create'],
+])('an older stop that types %s still ends on "ran: %s", and keeps its signature', (line, ran) => {
+  const textOf = (lesson: number, more = {}): string =>
+    JSON.stringify({ lesson, title: 'A', stops: [{ name: 'A', do: [line], until: { ran, ...more } }] });
+  for (const older of [textOf(1), textOf(2, { literal: true })].map((text) => lessonOf(text))) {
+    expect(flawsInPlay(older, clusterFor(older), [])).toEqual([]);
+    expect(signatureOf(older)).toEqual(signatureOf(lessonOf(textOf(2))));
+  }
 });
 
-it('an invented tag still runs for an earlier hand-in, and in a lesson of format 1 without rules', () => {
-  const task = '{text: Run it., until: {pods: run=web, are: ready}, solution: [kubectl run web --image=nginx]}';
-  const text = `lesson: 1\ntitle: Tags\nstops: [{name: Run, say: Done., tasks: [${task}]}]`;
-  const today = lessonOf(text.replace('lesson: 1', 'lesson: 2'));
-  const stops = [{ ms: 20_000, inputs: [typing(1, 'kubectl run web --image=someone/web:nope')] }];
-  const work = { of: signatureOf(lessonOf(text)), stops };
-  const rows = [
-    rowOf(work, today),
-    rowOf({ ...work, rules: 4 }, today),
-    rowOf({ ...work, rules: 4 }, lessonOf(text)),
-    rowOf({ ...work, rules: 4 }, lessonOf(`rules: 4\n${text}`)),
-  ];
-  expect(rows.map(({ points }) => points)).toEqual([[1], [0], [1], [0]]);
-  expect(rows.flatMap(({ notes }) => notes)).toEqual([]);
-});
-
-it('new work from an earlier link is marked as it ran on the page, also against a lesson of today’s format', () => {
-  const task = '{text: Run it., until: {pods: run=web, are: ready}, solution: [kubectl run web --image=nginx]}';
-  const text = `lesson: 1\ntitle: Tags\nstops: [{name: Run, say: Done., tasks: [${task}]}]`;
-  const today = lessonOf(text.replace('lesson: 1', 'lesson: 2'));
-  const link = homeworkOf(today, 'tasks');
-  const outcomes = [1, 2].map((format) => {
-    const homework = readHomework(JSON.stringify({ ...link, lesson: { ...link.lesson, lesson: format } }));
-    if ('problem' in homework) throw new Error(homework.problem);
-    const student = new Student(homework).type('kubectl run web --image=someone/web:nope', 20);
-    const { status } = student.history.cluster.get('Pod', 'default', 'web') as Pod;
-    return { phase: status?.phase, work: student.handIn() };
-  });
-  expect(outcomes.map(({ phase, work }) => [phase, rowOf(work, today).points])).toEqual([
-    ['Running', [1]],
-    ['Pending', [0]],
+it('removed options give a note with their line, in a file, and nothing in a link', () => {
+  const text = `lesson: 2
+rules: 4
+marking: strict
+title: A
+stops:
+  - name: A
+    until: { writes: Namespace/default, count: 0, fromFirstLook: true }
+  - name: B
+    goal:
+      text: Fix it.
+      countsScripts: true
+      also: { any: [{ pods: all, literal: true }, { pods: web }] }
+      hints: [{ text: One. }, { text: Two. }, { text: Three. }]
+      solution: [kubectl get pods]
+`;
+  const read = readLesson(text);
+  if ('mistakes' in read) throw new Error(read.mistakes[0]?.message);
+  expect(read.notes.map(({ line, what }) => [line, /^"(\w+)" has been removed/.exec(what)?.[1]])).toEqual([
+    [2, 'rules'],
+    [7, 'fromFirstLook'],
+    [11, 'countsScripts'],
+    [12, 'literal'],
   ]);
-  const { work = {} } = outcomes[0] ?? {};
-  expect(rowOf(work, lessonOf(text))).toMatchObject({ points: [1], notes: [] });
-  // A student who edits the file gains nothing in a lesson that names its rules.
-  expect(rowOf(work, lessonOf(`rules: 4\n${text}`)).points).toEqual([0]);
+  const link = homeworkOf(read.lesson, 'tasks');
+  expect(readHomework(JSON.stringify({ ...link, lesson: { ...link.lesson, rules: 4 } }))).toMatchObject({
+    of: link.of,
+  });
+});
+
+it('an earlier hand-in loses a task whose invented image no longer runs, and is told why', () => {
+  const lesson = lessonWith({ until: { pods: 'run=web', are: 'ready' }, solution: ['kubectl run web --image=nginx'] });
+  const stops = [{ ms: 20_000, inputs: [typing(1, 'kubectl run web --image=someone/web:nope')] }];
+  const { points, lost } = rowOf({ of: signatureOf(lesson), stops }, lesson);
+  expect([points, lost]).toMatchObject([
+    [0],
+    [{ wasTicked: false, note: expect.stringContaining('someone/web:nope') }],
+  ]);
 });

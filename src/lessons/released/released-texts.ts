@@ -48,9 +48,9 @@ function withoutWording(stop: Stop): unknown {
   return { ...rest, tasks: tasks?.map((task) => ({ ...task, ...blank })), goal: goal && { ...goal, ...blank } };
 }
 
-/** The order of fields does not matter, and a condition that is not strict need not say so. */
+/** The order of fields does not matter, nor how strictly the same work was marked. */
 function comparable(key: string, value: unknown): unknown {
-  if (key === 'strict' && value === false) return undefined;
+  if (key === 'strict' || key === 'marking') return undefined;
   if (value?.constructor !== Object) return value;
   return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }

@@ -4,30 +4,39 @@
  */
 import type { Homework } from '../format/homework.ts';
 import type { Lesson, Stop, Task } from '../format/lesson.ts';
+import { withStrictConditions } from '../format/strict-marking.ts';
 import { isForPicture } from '../format/tasks.ts';
+import { signatureOf } from '../homework/homework.ts';
 import { withAssumptions } from './guesses/assumptions.ts';
+import { conditionsIn } from './guesses/conditions.ts';
 import { withConditionsAsWorded } from './guesses/conditions-as-worded.ts';
 import { withFilesListed } from './guesses/files.ts';
 import { withOwnCommandsCounted } from './guesses/own-commands.ts';
 import { withTold } from './guesses/told.ts';
-import { withFormerStarts } from './hand-ins.ts';
 
 export { withStepsCounted } from './guesses/own-commands.ts';
 
 /** The type `Lesson` knows only today's number. */
 const isOld = ({ lesson }: { readonly lesson: number }): boolean => lesson === 1;
 
-/** For a file as its author has written it. */
+/** Whether its `ran` went by the text of a typed line. */
+const readsTypedText = (lesson: Lesson): boolean =>
+  isOld(lesson) || conditionsIn(lesson.stops).some((condition) => 'literal' in condition);
+
+/** For a file as its author has written it. It keeps its signature, by which its hand-ins find it. */
 export function upgradedFile(lesson: Lesson): Lesson {
-  if (!isOld(lesson)) return lesson;
-  return withFormerStarts(upgraded(withOwnCommandsCounted(withConditionsAsWorded(lesson))));
+  if (!readsTypedText(lesson)) return lesson;
+  const worded = isOld(lesson) ? withConditionsAsWorded(lesson) : lesson;
+  const converted = upgraded(withOwnCommandsCounted(worded));
+  const { setup, given } = signatureOf(upgraded(worded));
+  const now = signatureOf(converted);
+  return now.setup === setup && now.given === given ? converted : { ...converted, hashes: { setup, given } };
 }
 
-/** Its cluster starts as that of the same lesson's file does. The signature says so, and goes into the hand-in. */
+/** For the lesson in a link. Without the solutions, it cannot be told which conditions of format 1 should be strict. */
 export function upgradedHomework(homework: Homework): Homework {
-  if (!isOld(homework.lesson)) return homework;
-  const lesson = withFormerStarts(upgraded(homework.lesson));
-  return { ...homework, lesson, of: { ...homework.of, ...(lesson.cluster?.lenient && { lenient: true }) } };
+  const counted = readsTypedText(homework.lesson) ? withOwnCommandsCounted(homework.lesson) : homework.lesson;
+  return { ...homework, lesson: isOld(counted) ? upgraded(counted) : withStrictConditions(counted) };
 }
 
 /** For a lesson that an earlier release has read, as in homework or a released text. Its conditions are final. */

@@ -86,7 +86,7 @@ export function reviewOf(question: Question): Review {
       ];
       for (const one of found)
         if (!doubts.some(({ stop, path, passedBy }) => stop === index && path === one.path && !passedBy))
-          doubts.push({ ...one, stop: index, ...(one.kind === 'wrong-fix' && !lesson.marking && { isLenient: true }) });
+          doubts.push({ ...one, stop: index });
     } catch (error) {
       if (error instanceof SetbackError) return { doubts, end: { stop: index, setback: error.setback } };
       throw error;

@@ -11,10 +11,10 @@ import { reviewOf } from './review.ts';
 
 loadAllParts();
 
-const textWith = (stop: object, marking?: 'strict'): string =>
-  JSON.stringify({ lesson: 2, marking, title: 'Lab', cluster: { workers: 2 }, stops: [{ name: 'Do', ...stop }] });
-const doubtsIn = (stop: object, marking?: 'strict'): readonly Doubt[] => {
-  const { doubts, end } = reviewOf({ lesson: lessonOf(textWith(stop, marking)), triesFixes: true });
+const textWith = (stop: object): string =>
+  JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops: [{ name: 'Do', ...stop }] });
+const doubtsIn = (stop: object): readonly Doubt[] => {
+  const { doubts, end } = reviewOf({ lesson: lessonOf(textWith(stop)), triesFixes: true });
   expect(end).toBeUndefined();
   return doubts;
 };
@@ -93,7 +93,7 @@ it.each(
   expect(passedIn(doubts)).toEqual(expect.arrayContaining(passed));
   const { tighter, additions = [] } = doubts[0] ?? {};
   const suggestion = load([tighter ? `until: ${tighter}` : '', ...additions].join('\n'));
-  expect(doubtsIn(stopWith(suggestion), 'strict')).toEqual([]);
+  expect(doubtsIn(stopWith(suggestion))).toEqual([]);
 });
 
 it('another order is wrong only if it ends differently', () => {
@@ -117,6 +117,7 @@ it('deleting is right where the solution deletes', { tags: 'long' }, () => {
   expect(doubtsIn({ prepare: [BROKEN], tasks: [task] })).toEqual([]);
 });
 
+const HINTS = ['Look.', 'Think.', 'Act.'].map((text) => ({ text }));
 const repair = { text: 'Repair api.', solution: [REPAIR] };
 const examTask = {
   ...repair,
@@ -129,21 +130,20 @@ const examTask = {
 it.each(
   sampleInCi(
     [
-      ['a goal', { goal: { ...repair, until: READY, hints: ['Look.', 'Think.', 'Act.'].map((text) => ({ text })) } }],
-      ['an exam', { exam: { minutes: 10, pass: 50, tasks: [examTask] } }],
-    ],
+      ['a goal', (more: object): object => ({ goal: { ...repair, until: READY, hints: HINTS, ...more } })],
+      ['an exam', (more: object): object => ({ exam: { minutes: 10, pass: 50, tasks: [{ ...examTask, ...more }] } })],
+    ] as const,
     1,
   ),
-)('an edited pod passes %s, unless the marking is strict', (_, exercise) => {
-  const stop = { prepare: [BROKEN, 'sleep 10'], ...exercise };
-  expect(passedIn(doubtsIn(stop))).toContain('pods-edited');
-  expect(passedIn(doubtsIn(stop, 'strict'))).not.toContain('pods-edited');
+)('an edited pod passes %s, only if the fix need not last', (_, exerciseWith) => {
+  const passed = (more: object): string[] =>
+    passedIn(doubtsIn({ prepare: [BROKEN, 'sleep 10'], ...exerciseWith(more) }));
+  expect(passed({ lasts: false })).toContain('pods-edited');
+  expect(passed({})).not.toContain('pods-edited');
 });
 
-it('homework without strict marking gets a warning with the commands and the remedy, and does not fail', {
-  tags: 'long',
-}, () => {
-  expect(findingsInFairness(textWith({ prepare: [CREATE, 'sleep 10'], tasks: [EXPOSE] }), {}, true)).toMatchObject([
-    { level: 'warning', what: expect.stringMatching(/--port=81.*marking: strict.*port: 80/s) },
+it('a wrong fix that passes is a mistake in homework, with the commands and the remedy', () => {
+  expect(findingsInFairness(textWith({ prepare: [CREATE, 'sleep 10'], tasks: [EXPOSE] }), {}, true)).toEqual([
+    { line: 1, what: expect.stringMatching(/--port=81.*port: 80/s) },
   ]);
 });

@@ -67,7 +67,7 @@ const asksForHelp = (argv: readonly string[]): boolean =>
   isSwitchedOn(argv, /^--help(=|$)/) ||
   (isClient(argv) && (verbOf(argv) === 'help' || isSwitchedOn(argv, /^-[AiqRtw]*h[AiqRtw]*(=|$)/)));
 
-const isDryRun = (argv: readonly string[]): boolean =>
+export const isDryRun = (argv: readonly string[]): boolean =>
   isSwitchedOn(argv, /^--dry[-_]run(=|$)/) || (programOf(argv) === 'kubectl' && isSwitchedOn(argv, /^--local(=|$)/));
 
 /** Whether it sends the manifests on its standard input to the cluster. */

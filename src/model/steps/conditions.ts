@@ -70,12 +70,8 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   readonly not?: Conditions;
   /** `output` and `ran` look only at the last command of each terminal. */
   readonly latest?: boolean;
-  /** `output` leaves out dry runs, and `ran` the failures of any program. `objects` are read as they take effect. */
+  /** `output` leaves out what is only printed, and `ran` the failures of any program. `objects` are read as they take effect. */
   readonly strict?: boolean;
-  /** `ran` goes by the text of the typed line, and `where` compares images as text. */
-  readonly literal?: boolean;
-  /** `writes` are counted from the first look at the object, and not from the start of the stop. */
-  readonly fromFirstLook?: boolean;
   readonly count?: Range;
 }
 

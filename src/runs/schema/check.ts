@@ -1,6 +1,6 @@
 import { areOneTypoApart } from '../../model/text/typos.ts';
 import { flawOfAction } from './check-action.ts';
-import { fieldOf, formOf, type Schema, typeOf } from './forms.ts';
+import { fieldOf, formOf, presentFieldsOf, type Schema, typeOf } from './forms.ts';
 import { TEXT } from './text.ts';
 
 /** What is wrong at a path such as `stops[2].until`. */
@@ -13,6 +13,7 @@ export function* complaintsOf(
   path = '',
   name: string = TEXT.whole,
 ): Generator<Complaint> {
+  if (schema.deprecated) return;
   const flaw = schema.title === 'action' ? flawOfAction(value, schema, firstFlaw) : undefined;
   if (flaw !== undefined) return yield [path, flaw];
   const form = formOf(schema, typeOf(value));
@@ -41,6 +42,17 @@ export function* complaintsOf(
   }
 }
 
+/** A note for each removed field in a valid value. */
+export function* removedIn(value: unknown, schema: Schema, path = ''): Generator<Complaint> {
+  const form = formOf(schema, typeOf(value));
+  if (form === undefined || typeof value !== 'object' || value === null) return;
+  for (const [key, item] of Object.entries(value)) {
+    const field = Array.isArray(value) ? form.items : fieldOf(form, key);
+    if (field?.deprecated) yield [`${path}[${key}]`, TEXT.removed(key, field.description ?? '')];
+    else if (field) yield* removedIn(item, field, `${path}[${key}]`);
+  }
+}
+
 const firstFlaw = (value: unknown, schema: Schema, name: string): string | undefined =>
   [...complaintsOf(value, schema, '', name)][0]?.[1];
 
@@ -51,7 +63,14 @@ function* ofFields(value: object, form: Schema, path: string, name: string): Gen
     if (field !== undefined) yield* complaintsOf(item, field, `${path}[${key}]`, `"${key}"`);
     else if (form.additionalProperties === false) {
       hasUnknown = true;
-      yield [`${path}[${key}]`, ofUnknown(key, name, Object.keys(form.properties ?? {}))];
+      yield [
+        `${path}[${key}]`,
+        ofUnknown(
+          key,
+          name,
+          presentFieldsOf(form).map(([one]) => one),
+        ),
+      ];
     }
   }
   // What is misspelt is not missing as well.

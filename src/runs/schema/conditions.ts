@@ -13,6 +13,7 @@ import {
   map,
   oneOf,
   range,
+  removed,
   SCALARS,
   type Schema,
   scalar,
@@ -73,7 +74,9 @@ const COUNTED: Fields & Record<Measure, Schema> = {
   },
   running: text('Running processes of this part (scheduler).'),
   faults: choice('Active faults of this kind.', Object.keys(FAULT_KINDS)),
-  output: text('Lines with this text that any terminal has printed during the stop.'),
+  output: text(
+    'Lines with this text that any terminal has printed during the stop. A line that ends in `(dry run)` counts only if the text has those words.',
+  ),
   ran: text(
     'Lines during the stop, in any terminal, in which the shell has run this program with all these words, in any order and without an error. An `echo` of them, `--help` or a dry run does not count, unless you ask for it. Short names count (`k get po -owide`), and `web-*` is any word that begins so. With "contains", the output must have that text, and may be an error.',
   ),
@@ -81,17 +84,10 @@ const COUNTED: Fields & Record<Measure, Schema> = {
   strict: {
     type: 'boolean',
     description:
-      '"output" ignores a dry run unless it asks for one. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs. Strict marking sets it for conditions on a Deployment’s template, unless it is false.',
+      '"output" also ignores the manifest that a dry run prints, and text that is only echoed. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs. In tasks and goals, it is the default for a Deployment’s template, and for "output" unless the solution has a dry run or an `echo`.',
   },
-  literal: {
-    type: 'boolean',
-    description:
-      '"ran" goes by the text of the typed line, whatever the shell has run. In "where", two spellings of one image differ.',
-  },
-  fromFirstLook: {
-    type: 'boolean',
-    description: '"writes" counts from the first time that it is checked, and not from the start of the stop.',
-  },
+  literal: removed('"ran" goes by what the shell has run, and two spellings of one image are equal.'),
+  fromFirstLook: removed('"writes" counts from the start of the stop.'),
   logs: text('Lines in the logs of these pods.'),
   file: text('A file on the laptop, on a "node", or "in" the containers of some pods.'),
   reaches: text(

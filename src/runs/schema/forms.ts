@@ -24,6 +24,8 @@ export interface Schema {
   readonly format?: 'sentence';
   /** `action`: a mistake in it is answered with the nearest valid action. */
   readonly title?: 'action';
+  /** The field has been removed. It may hold anything and has no effect, and its description says what applies instead. */
+  readonly deprecated?: true;
 }
 
 export type Fields = Readonly<Record<string, Schema>>;
@@ -62,6 +64,7 @@ export const map = (description: string, of: Schema | true): Schema => ({
   description,
   additionalProperties: of,
 });
+export const removed = (description: string): Schema => ({ description, deprecated: true });
 export const either = (description: string, ...anyOf: Schema[]): Schema => ({ description, anyOf });
 export const oneOf = (names: readonly string[]): Schema => ({ oneOf: names.map((name) => ({ required: [name] })) });
 export const fields = (description: string, properties: Fields, ...required: string[]): Schema => ({
@@ -97,6 +100,10 @@ export function typeOf(value: unknown): string {
 /** Of the forms that a schema allows, the one of that type. */
 export const formOf = (schema: Schema, type: string): Schema | undefined =>
   (schema.anyOf ?? [schema]).find((form) => (form.type === 'integer' ? 'number' : form.type) === type);
+
+/** Its fields, without those that have been removed. */
+export const presentFieldsOf = ({ properties = {} }: Schema = {}): [string, Schema][] =>
+  Object.entries(properties).filter(([, field]) => !field.deprecated);
 
 /** The schema of a field; undefined where it is unknown, or anything may stand. */
 export function fieldOf({ properties = {}, additionalProperties: others }: Schema, name: string): Schema | undefined {

@@ -3,7 +3,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import { seemsToRun } from '../../model/released/typed-line.ts';
 import type { Conditions, Where } from '../../model/steps/conditions.ts';
 import { hasFields } from './fields.ts';
 import { Performer, stepHostOf } from './performer.ts';
@@ -48,32 +47,6 @@ describe('where', () => {
     [{ 'spec.constructor': '*' }, false],
   ])('%j is %s', (where, expected) => expect(hasFields(object, where)).toBe(expected));
 });
-
-it.each([
-  ['k get po -owide', 'kubectl get pods -o wide', true],
-  ['kubectl -n shop describe svc/web', 'kubectl describe service web', true],
-  ['kubectl get ingresses,networkpolicies', 'kubectl get ingress netpol', true],
-  ['kubectl logs web-5d4-x7', 'kubectl logs web-*', true],
-  ['kubectl get pods', 'kubectl get pods --show-labels', false],
-  ['kubectl drain a --dry-run=client', 'kubectl drain', false],
-  ['k drain --dry-run a', 'kubectl drain', false],
-  ['kubectl drain a "--dry-run=server"; kubectl get nodes', 'kubectl drain', false],
-  ['kubectl drain a --dry-run=none', 'kubectl drain', true],
-  ['kubectl drain a --dry-run=client && kubectl drain a 2>&1', 'kubectl drain a', true],
-  ['kubectl run a --dry-run=server', 'kubectl run --dry-run', true],
-  ['kubectl create job a --dry-run=client -o yaml | kubectl apply -f -', 'kubectl create job', true],
-  ['kubectl create job a --dry-run=client -o yaml | kubectl apply --dry-run=client -f -', 'kubectl create', false],
-  ['kubectl drain --help | head', 'kubectl drain', false],
-  ['kubectl drain -h', 'kubectl drain', false],
-  ['kubectl help drain', 'kubectl drain', false],
-  ['kubectl drain -h', 'kubectl drain -h', true],
-  ['kubectl exec a -- df -h --help', 'kubectl exec df', true],
-  ['echo "done; kubectl drain"', 'kubectl drain', false],
-  ['ls # kubectl drain', 'kubectl drain', false],
-  ['echo YQ== | base64 -d', 'base64 YQ', true],
-])('by the old strict rule, "%s" as a run of "%s" is %s', (line, wanted, expected) =>
-  expect(seemsToRun(line, wanted)).toBe(expected),
-);
 
 describe('in a cluster', () => {
   let cluster: SimulatedCluster;
@@ -150,15 +123,13 @@ describe('in a cluster', () => {
     [{ ran: 'mv' }, true],
     [{ ran: 'mv', strict: true }, false],
     [{ ran: 'kubectl scale' }, false],
-    [{ ran: 'kubectl scale', literal: true }, true],
     [{ ran: 'kubectl scale', strict: true }, false],
     [{ ran: 'kubectl drain', contains: 'kind-worker drained' }, false],
-    [{ ran: 'kubectl drain', literal: true, contains: 'kind-worker drained' }, true],
     [{ ran: 'kubectl drain', strict: true, contains: 'kind-worker drained' }, false],
     [{ ran: 'kubectl drain --dry-run', strict: true, contains: 'kind-worker drained' }, true],
-    [{ output: 'web scaled' }, true],
+    [{ output: 'web scaled' }, false],
     [{ output: 'web scaled', strict: true }, false],
-    [{ output: 'scaled (server dry run)', strict: true }, true],
+    [{ output: 'scaled (server dry run)' }, true],
     [{ stoppedApps: 'all', count: 0 }, true],
     [{ output: 'answer.txt' }, false],
     [{ any: [{ pods: 'nobody' }, [{ pods: 'friend' }, { pods: 'cache' }]] }, true],

@@ -13,14 +13,14 @@ import { fieldAt, hasFields, pairsAt } from './fields.ts';
 export function objectsOf(
   cluster: SimulatedCluster,
   which: string,
-  { namespace = 'default', where, strict, literal }: Condition = {},
+  { namespace = 'default', where, strict }: Condition = {},
   start?: SimulatedCluster,
 ): KubernetesObject[] {
   const [kind = '', name] = which.split('/');
   return cluster
     .list(kind, namespace === '*' ? undefined : namespace)
     .filter((object) => name === undefined || object.metadata.name === name)
-    .filter((object) => hasFields(strict ? inEffect(cluster, object, start) : object, where, literal));
+    .filter((object) => hasFields(strict ? inEffect(cluster, object, start) : object, where));
 }
 
 /** An object as it takes effect: a tainted node is unschedulable, and a paused Deployment has the template that it runs. */
@@ -163,10 +163,10 @@ export const loadsOf = (cluster: SimulatedCluster, which: string, condition: Con
   });
 
 /** For how many whole seconds up to now every request was answered. */
-export function secondsAnswered(cluster: SimulatedCluster, countsScripts = false): number {
+export function secondsAnswered(cluster: SimulatedCluster): number {
   // Calls that pods make by themselves, such as a probe's, are too rare to have a streak.
   const all = cluster.users();
-  const visitors = all.filter(({ isScript }) => countsScripts || !isScript);
+  const visitors = all.filter(({ isScript }) => !isScript);
   const streaks = (visitors.length > 0 ? visitors : all).map(({ seconds }) => {
     const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
     return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)

@@ -34,12 +34,11 @@ function childrenOf(value: object, name: string): unknown[] {
   return Object.hasOwn(value, name) ? [(value as Record<string, unknown>)[name]] : [];
 }
 
-/** With `isImageText`, two spellings of one image differ. */
-export function hasFields(object: unknown, where: Where = {}, isImageText = false): boolean {
+export function hasFields(object: unknown, where: Where = {}): boolean {
   return Object.entries(where).every(([path, wanted]) => {
     const values = valuesAt(object, path.split('.'));
-    const equals = equalityAt(path, isImageText);
-    if (typeof wanted === 'object') return passes(values, wanted, equals, isImageText);
+    const equals = equalityAt(path);
+    if (typeof wanted === 'object') return passes(values, wanted, equals);
     if (wanted === '*') return values.length > 0;
     // YAML reads the `True` of a condition as a boolean, so case is ignored.
     return (values.length > 0 ? values : ['']).some(
@@ -51,9 +50,9 @@ export function hasFields(object: unknown, where: Where = {}, isImageText = fals
 /** Only here is 500m the same as 0.5: elsewhere 1.10 and 1.1 are different tags. */
 const QUANTITY_PATH = /(^|\.)(cpu|memory|storage|ephemeral-storage|sizeLimit)$/;
 
-function equalityAt(path: string, isImageText: boolean): typeof isSameText {
+function equalityAt(path: string): typeof isSameText {
   if (QUANTITY_PATH.test(path)) return isSameQuantity;
-  return /(^|\.)image$/.test(path) && !isImageText ? isSameImage : isSameText;
+  return /(^|\.)image$/.test(path) ? isSameImage : isSameText;
 }
 
 const isSameText = (value: unknown, wanted: Scalar): boolean => String(value) === String(wanted);
@@ -73,7 +72,7 @@ function compared(value: unknown, bound: Scalar): number {
   return [a, b].some((text) => typeof parseQuantity(text) === 'string') ? Number.NaN : compareQuantities(a, b);
 }
 
-function passes(values: readonly unknown[], test: FieldTest, equals: typeof isSameText, isImageText: boolean): boolean {
+function passes(values: readonly unknown[], test: FieldTest, equals: typeof isSameText): boolean {
   const { not, exists, length, ...ofOne } = test;
   if (not !== undefined && values.some((value) => equals(value, not))) return false;
   if (exists !== undefined && exists !== values.length > 0) return false;
@@ -82,10 +81,10 @@ function passes(values: readonly unknown[], test: FieldTest, equals: typeof isSa
     !(values.length > 0 ? values : [[]]).some((value) => isWithin(Object.keys(value as object).length, length))
   )
     return false;
-  return Object.keys(ofOne).length === 0 || values.some((value) => passesOne(value, ofOne, equals, isImageText));
+  return Object.keys(ofOne).length === 0 || values.some((value) => passesOne(value, ofOne, equals));
 }
 
-function passesOne(value: unknown, test: FieldTest, equals: typeof isSameText, isImageText: boolean): boolean {
+function passesOne(value: unknown, test: FieldTest, equals: typeof isSameText): boolean {
   const { is, oneOf, atLeast, atMost, above, below, contains, has } = test;
   return (
     (is === undefined || equals(value, is)) &&
@@ -95,7 +94,7 @@ function passesOne(value: unknown, test: FieldTest, equals: typeof isSameText, i
     (above === undefined || compared(value, above) > 0) &&
     (below === undefined || compared(value, below) < 0) &&
     (contains === undefined || isContainedIn(value, contains)) &&
-    (has === undefined || [value].flat().some((item) => hasFields(item, has, isImageText)))
+    (has === undefined || [value].flat().some((item) => hasFields(item, has)))
   );
 }
 

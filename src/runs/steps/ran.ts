@@ -1,11 +1,11 @@
-/** The condition `ran`, which goes by the shell's own record of the commands that it has run. */
+/** The conditions `ran` and `output`, which go by the shell's own record of the commands that it has run. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { RanCommand, RanLine } from '../../model/protocol/ran-line.ts';
-import { isClient, isRunOf, partsOf, unquoted } from '../../model/steps/command-words.ts';
+import { isClient, isDryRun, isRunOf, partsOf, unquoted } from '../../model/steps/command-words.ts';
 import type { Condition } from '../../model/steps/conditions.ts';
 import { containsAll, isDryRunLine, PLAIN_ERROR } from '../../model/steps/printed-lines.ts';
-import { ranLinesSince, type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
+import { commandsSince, ranLinesSince, type TerminalLengths, terminalsOf, withoutEscapes } from './typed-commands.ts';
 
 /** A command that goes on, such as a watch, counts once it has had this long to fail. */
 const STARTED_MS = 1_000;
@@ -20,6 +20,24 @@ export function linesThatRan(cluster: SimulatedCluster, lengths: TerminalLengths
       return meets(line, condition, cluster.now, () => outputOf(cluster, terminal, line, next));
     });
   }).length;
+}
+
+/** How many of the lines that were printed since then have the wanted text. */
+export function linesPrinted(cluster: SimulatedCluster, lengths: TerminalLengths, condition: Condition): number {
+  const { output: wanted = '', latest, strict } = condition;
+  const isDryRunMeant = wanted.includes('dry run');
+  return commandsSince(cluster, lengths, latest).flatMap(({ terminal, line, output }) => {
+    const found = output.split('\n').filter((one) => one.includes(wanted) && (isDryRunMeant || !isDryRunLine(one)));
+    if (!strict || isDryRunMeant || found.length === 0) return found;
+    const ran = ranLinesSince(cluster, terminal, lengths[terminal]).findLast(({ text }) => text.trim() === line.trim());
+    if (ran === undefined) return found;
+    return isOnlyDryRun(ran) ? [] : found.filter((one) => !isEchoed(one, ran));
+  }).length;
+}
+
+function isOnlyDryRun({ commands }: RanLine): boolean {
+  const clients = commands.filter(({ argv }) => isClient(argv));
+  return clients.length > 0 && clients.every(({ argv }) => isDryRun(argv));
 }
 
 function meets(line: RanLine, condition: Condition, now: number, output: () => string): boolean {
@@ -55,21 +73,24 @@ function outputOf(cluster: SimulatedCluster, terminal: string, line: RanLine, ne
 
 const PRINTERS = ['echo', 'printf'];
 
+/** What is not in the typed line may be another command's output, as in `echo $(kubectl get pods)`. */
+function isEchoed(printed: string, { text, commands }: RanLine, wanted = ''): boolean {
+  const words = printed.replace(/\$ $/, '');
+  const prints = ({ argv }: RanCommand): boolean =>
+    PRINTERS.some((name) => name === argv[0] && !wanted.includes(name)) && argv.join(' ').includes(words);
+  return commands.some(prints) && unquoted(text).includes(unquoted(words));
+}
+
 /** The output without the lines that show nothing: what was echoed as it was typed, and what a dry run would do. */
-function evidenceIn(output: string, { text, commands }: RanLine, { ran = '', contains, strict }: Condition): string {
-  const echoed = commands
-    .filter(({ argv: [program = ''] }) => PRINTERS.includes(program) && !ran.includes(program))
-    .map(({ argv }) => argv.join(' '));
-  // What is not in the typed line may be the wanted command's output, as in `echo $(kubectl get pods)`.
-  const isEchoed = (one: string): boolean =>
-    echoed.some((words) => words.includes(one)) && unquoted(text).includes(unquoted(one));
+function evidenceIn(output: string, line: RanLine, { ran = '', contains, strict }: Condition): string {
+  const { text, commands } = line;
   // An error that only repeats what was typed shows nothing either.
   const repeats = strict && containsAll(text, contains);
   const errors = repeats ? commands.flatMap((one) => (hasFailed(one, true) ? one.errors.split('\n') : [])) : [];
   const isDryRunMeant = /dry.run/.test(`${ran} ${contains}`);
   return output
     .split('\n')
-    .filter((one) => !isEchoed(one.replace(/\$ $/, '')))
+    .filter((one) => !isEchoed(one, line, ran))
     .filter((one) => !errors.includes(one) && (isDryRunMeant || !isDryRunLine(one)))
     .join('\n');
 }

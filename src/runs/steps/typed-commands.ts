@@ -2,7 +2,6 @@
 
 import { ranLinesIn, type SimulatedCluster } from '../../engine/cluster.ts';
 import { hasWritten, type RanLine, summaryOf } from '../../model/protocol/ran-line.ts';
-import { isDryRunLine } from '../../model/steps/printed-lines.ts';
 
 /** How many characters each terminal had shown. */
 export type TerminalLengths = Readonly<Record<string, number>>;
@@ -70,13 +69,6 @@ function commandsIn(terminal: string, shown: string, typedLines: readonly string
   }
   return commands.map((command) => ({ ...command, terminal }));
 }
-
-export const outputSince = (cluster: SimulatedCluster, lengths: TerminalLengths, isLatest = false): string[] =>
-  commandsSince(cluster, lengths, isLatest).flatMap(({ output }) => output.split('\n'));
-
-/** Whether a line of output has a text. If `isStrict`, what a dry run would do counts only if the text is about that. */
-export const printsText = (line: string, wanted: string, isStrict = false): boolean =>
-  line.includes(wanted) && (!isStrict || !isDryRunLine(line) || wanted.includes('dry run'));
 
 /** The line that says why the last command at a terminal has failed. */
 export function errorAt(cluster: SimulatedCluster, terminal: string): string | undefined {

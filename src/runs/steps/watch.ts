@@ -3,7 +3,6 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { sum } from '../../model/lists.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
 import { type LineSummary, summaryOf } from '../../model/protocol/ran-line.ts';
-import { countsAsTyped } from '../../model/released/typed-line.ts';
 import {
   type Condition,
   type Conditions,
@@ -28,16 +27,8 @@ import {
 import { isWithin } from './fields.ts';
 import { permissionsBeyond } from './permissions.ts';
 import { allowed, files, logLines, reached, succeeded, TEST_REQUESTS } from './probes.ts';
-import { linesThatRan } from './ran.ts';
-import {
-  commandsSince,
-  outputSince,
-  printsText,
-  ranLinesSince,
-  type TerminalLengths,
-  terminalLengths,
-  withoutEscapes,
-} from './typed-commands.ts';
+import { linesPrinted, linesThatRan } from './ran.ts';
+import { ranLinesSince, type TerminalLengths, terminalLengths, withoutEscapes } from './typed-commands.ts';
 
 /** Lessons type at a terminal of their own: the reader's stays free. */
 export const TERMINAL = 'lesson';
@@ -181,7 +172,7 @@ export class Watch {
     },
     writes: (which, condition) => {
       const now = objectsOf(this.cluster, which, condition)[0]?.metadata;
-      const before = condition.fromFirstLook ? now : objectsOf(this.start, which, condition)[0]?.metadata;
+      const before = objectsOf(this.start, which, condition)[0]?.metadata;
       // The page makes a new watch for each look, which then knows only the start and the present.
       const seen = this.versions.get(which) ?? new Set([before?.resourceVersion]);
       if (before !== undefined && before.uid !== now?.uid) seen.add(undefined);
@@ -214,13 +205,8 @@ export class Watch {
     messages: (way) => this.messages.get(way) ?? 0,
     running: (part, { node }) => hostsOf(this.cluster, part).filter((host) => (node ?? host) === host).length,
     faults: (kind) => this.cluster.faults.filter(({ fault }) => fault.kind === kind).length,
-    output: (wanted, { latest, strict }) =>
-      outputSince(this.cluster, this.oldText, latest).filter((line) => printsText(line, wanted, strict)).length,
-    ran: (_, condition) => {
-      if (!condition.literal) return linesThatRan(this.cluster, this.oldText, condition);
-      const typed = commandsSince(this.cluster, this.oldText, condition.latest);
-      return typed.filter((one) => countsAsTyped(one, condition)).length;
-    },
+    output: (_, condition) => linesPrinted(this.cluster, this.oldText, condition),
+    ran: (_, condition) => linesThatRan(this.cluster, this.oldText, condition),
     logs: (which, condition) => logLines(this.cluster, which, condition),
     file: (path, condition) => files(this.cluster, path, condition),
     reaches: (to, condition) => reached(this.cluster, to, condition),

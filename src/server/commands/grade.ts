@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { loadAllParts } from '../../engine/parts.ts';
 import { EXAMPLES } from '../../examples/index.ts';
 import { loadLesson, loadReleasedTexts } from '../../lessons/built-in.ts';
-import { itemsOf } from '../../lessons/format/homework.ts';
+import { isOfEarlierRules, itemsOf } from '../../lessons/format/homework.ts';
 import { type Lesson, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
 import { gradeOf } from '../../lessons/grade/grade.ts';
 import { feedbackFilesOf } from '../../lessons/homework/feedback.ts';
@@ -73,6 +73,12 @@ export async function run({
     process.stdout.write(table.lineOf(row));
     return row;
   });
+  const earlier = rows.filter(({ work }) => work && isOfEarlierRules(work)).length;
+  if (earlier > 0) console.error(TEXT.earlierRules(earlier));
+  if (rows.some(({ lost = [] }) => lost.length > 0))
+    console.error(
+      'The notes name the tasks that these rules may have cost. To award them, choose “Mark homework…” under “For teachers…” in the page.',
+    );
   if (rows.some(({ grade }) => grade?.end?.why === 'too-much'))
     console.error('To mark the files that have passed the work limit in full, raise it with --max-work.');
   if (itemsOf(lesson).some((item) => rows.some((row) => isUnread(row, item))))
@@ -110,7 +116,10 @@ async function lessonAt(path: string): Promise<{ readonly lesson: Lesson; readon
   if (named !== undefined) return { lesson: named, id: path };
   const text = contentAt(path, MAX_LESSON_BYTES);
   const read = typeof text === 'string' ? readLesson(text, EXAMPLES) : { mistakes: [text] };
-  if ('lesson' in read) return { lesson: read.lesson, id: await nameOfOriginal(read.lesson) };
+  if ('lesson' in read) {
+    for (const note of read.notes) console.error(reportOf(path, { ...note, level: 'note' }));
+    return { lesson: read.lesson, id: await nameOfOriginal(read.lesson) };
+  }
   for (const finding of read.mistakes) fail(reportOf(path, finding));
   return undefined;
 }

@@ -65,10 +65,12 @@ export function findingsOf(text: string, checking: Checking): Finding[] {
       found.set(path, known);
     }
   }
-  if (found.size === 0) return seen?.findings() ?? [];
-  return [...found]
+  const notes = read.notes.map(({ line, what }): Finding => ({ line, what, level: 'note' }));
+  if (found.size === 0) return [...notes, ...(seen?.findings() ?? [])];
+  const mistakes = [...found]
     .map(([path, { what, failed }]) => ({ line: lineIn(text, path), what: what + seedsOf(failed, seeds) }))
     .sort((a, b) => a.line - b.line);
+  return [...notes, ...mistakes];
 }
 
 interface Seen {
@@ -97,8 +99,7 @@ function withLine(text: string, { mentions, ...finding }: TrafficFinding): Findi
 }
 
 /**
- * Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes,
- * except that a wrong fix is one only with strict marking, so that a file that has passed the check goes on passing.
+ * Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes.
  * A lesson whose tasks have points is probably meant as homework, so it gets notes of what that check would find.
  */
 export function findingsInFairness(text: string, examples?: Files, isHomework = false): Finding[] {
@@ -110,7 +111,7 @@ export function findingsInFairness(text: string, examples?: Files, isHomework = 
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
     what: textOfDoubt(doubt),
     // A teacher may well want one stop to build on another, or students to write a file themselves.
-    ...((!isHomework || ['builds-on', 'unlisted'].includes(doubt.kind) || doubt.isLenient) && { level: 'warning' }),
+    ...((!isHomework || ['builds-on', 'unlisted'].includes(doubt.kind)) && { level: 'warning' }),
   });
   const findings = reviewOf({ lesson, isHomework, triesFixes: true }).doubts.map(findingOf);
   if (isHomework || !lesson.stops.some(({ tasks }) => tasks?.some(({ points }) => points))) return findings;

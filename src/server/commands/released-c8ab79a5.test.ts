@@ -29,11 +29,10 @@ it('a strictly marked lesson keeps its hashes, and its link opens the same homew
   ];
   expect(homework).toEqual({
     ...today,
-    of: { ...today.of, lenient: true },
     needsId: true,
     lesson: { ...today.lesson, stops },
   });
-  expect(today.lesson.cluster).toEqual({ version: '1.36', workers: 2, lenient: true });
+  expect(today.lesson.cluster).toEqual({ version: '1.36', workers: 2 });
   expect(stops.map((stop) => stop?.tasks?.map(({ told }) => told))).toEqual([['all', ['menu']], ['all'], undefined]);
 });
 

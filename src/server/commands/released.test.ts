@@ -41,11 +41,11 @@ it.each([
     { ...second, assumes: { intro: [2, 8, 'nodes', 'placement', 'requests'] } },
     { ...third, assumes: { intro: ['requests'] }, goal: { ...third?.goal, told: 'all' } },
   ];
-  const cluster = { workers: 2, nodeResources: { cpu: '2' }, lenient: true };
+  const cluster = { workers: 2, nodeResources: { cpu: '2' } };
   expect(lesson.cluster).toEqual(cluster);
   expect(homework).toEqual({
     ...today,
-    of: { ...of, lenient: true },
+    of,
     needsId,
     lesson: { ...today.lesson, cluster, stops },
   });

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: API versions and custom kinds
 tagline: What does "no matches for kind" mean?
 description: You rescue a manifest whose API version has been removed, and teach the cluster a new kind of object.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Break an operator, then build your own
 tagline: What goes wrong with operators?
 description: You meet a missing permission, two controllers that fight and a deletion that hangs. Then you build an operator of your own choice.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Canary and blue-green releases
 tagline: How do I try a new version on a few customers?
 description: You catch a bad version while most customers never see it, and then release a good one.

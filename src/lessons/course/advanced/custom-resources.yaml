@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Custom resources and operators
 tagline: Can Kubernetes learn a kind of my own?
 description: You teach the cluster the kind Shop, and install the operator that brings it to life.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: DaemonSets
 tagline: How do I run one pod on every node?
 description: You put a log collector on every node, including those that do not exist yet.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Drains and disruption budgets
 tagline: How do I repair a node while the shop stays open?
 description: You empty a node for repairs, first with an outage and then without one.

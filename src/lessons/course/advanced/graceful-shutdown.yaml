@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Graceful shutdown
 tagline: How do I stop a pod without losing a request?
 description: You find out why every release loses a few orders, and stop it with a short wait.

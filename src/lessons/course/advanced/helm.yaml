@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Helm
 tagline: How do I install an app as one package?
 description: You install the shop from a chart, upgrade it, roll it back, and add an app that somebody else has packaged.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Kustomize
 tagline: How do test and production share their files?
 description: You keep one description of the shop, and write down only what differs in production.

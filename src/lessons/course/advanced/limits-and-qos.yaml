@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Limits and QoS classes
 tagline: Who suffers when CPU or memory runs out?
 description: You see a limit slow the shop down and kill it, and protect it on a node that runs out of memory.

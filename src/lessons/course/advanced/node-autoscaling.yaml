@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Nodes that come and go
 tagline: What if the new pods fit on no node?
 description: A crowd needs more pods than your only worker can hold. The cloud adds a node, and you make sure that it is removed again.

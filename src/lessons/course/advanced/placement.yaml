@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Choosing nodes
 tagline: How do I decide where my pods run?
 description: You steer the shop with node labels, taints and tolerations, and spread its pods across the nodes.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Quotas and default limits
 tagline: How do I stop one team from taking the whole cluster?
 description: You give a greedy team a budget, so that the shop has room again.

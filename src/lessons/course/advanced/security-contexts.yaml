@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Security contexts
 tagline: What can an intruder do in my container?
 description: You play the intruder in your own shop, and then take away what made it easy.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Service types
 tagline: Who can reach my Service, and from where?
 description: You open the shop to the internet one door at a time, and keep the stock private.

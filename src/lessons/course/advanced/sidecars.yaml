@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Init containers and sidecars
 tagline: How do I give my app a helper?
 description: One helper fills the shop's page before it opens, and then keeps it up to date.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: StorageClasses
 tagline: Where do disks come from, and where do they go?
 description: You have disks made on demand, lose the shop's orders once, and make sure that it cannot happen again.

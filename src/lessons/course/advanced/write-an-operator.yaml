@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Write an operator
 tagline: How do I write a controller of my own?
 description: You write the controller for the kind Shop, as one function in JavaScript.

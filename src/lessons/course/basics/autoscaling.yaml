@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: Autoscaling
 tagline: How does the shop keep up with a rush?
 description: A rush overwhelms the shop. You let an autoscaler choose the number of pods, and play the crowd yourself.

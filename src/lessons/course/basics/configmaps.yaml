@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: ConfigMaps
 tagline: Where do my settings go?
 description: You give the shop a new greeting with a ConfigMap, and find out when a change reaches your customers.

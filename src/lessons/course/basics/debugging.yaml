@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: How to debug
 tagline: It does not work. Where do I look?
 description: 'You rescue the shop four times, with a routine that finds most faults: get, describe, logs, and then the Service.'

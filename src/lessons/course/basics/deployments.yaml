@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: Deployments
 tagline: How do I keep several pods running?
 description: You hand the shop to a Deployment, try hard to break it, and watch it heal.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: Reading and writing YAML
 tagline: How do I describe a pod in a file?
 description: You open the shop from a file, change it, break it and fix it, and then undo the work of a saboteur.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: Ingress and Gateway
 tagline: How do users get in?
 description: Customers on the internet cannot reach your shop. You open one front door, and send each URL to the right app.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
 description: Your customers are waiting for their invoices. You send them with a Job, crash it, speed it up and put it on a schedule.

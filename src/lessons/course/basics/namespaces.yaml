@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Names and namespaces
 tagline: How do several teams share a cluster?
 description: The stock app has moved to another team's namespace, and the shop has to find it there.

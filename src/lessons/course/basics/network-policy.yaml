@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: NetworkPolicy
 tagline: Who may talk to whom?
 description: A hacked blog is reading your stock. You build a wall around the stock, and open gates only for those who need them.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: Probes
 tagline: How does Kubernetes know that my app works?
 description: You keep customers away from pods that are still starting, and have containers restarted when they hang.

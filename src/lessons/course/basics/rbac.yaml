@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Permissions with RBAC
 tagline: Who may do what in the cluster?
 description: Your support tool cannot help a customer, because it has no permissions. You give it what it needs, and close a leak.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: Resource requests
 tagline: Why is there no room for my pod?
 description: The shop cannot start, although the nodes are almost idle. You find out who has reserved them, and make room.

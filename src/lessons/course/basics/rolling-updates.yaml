@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
 description: You release a new version of the shop while it stays open, get stuck with a broken one, and go back.

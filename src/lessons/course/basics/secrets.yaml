@@ -1,6 +1,5 @@
 lesson: 2
 revision: 6
-marking: strict
 title: Secrets
 tagline: Where do passwords go?
 description: You store the shop's payment key in a Secret, see how little base64 hides, and replace the key when it leaks.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Services and labels
 tagline: How do other pods find mine?
 description: You give the shop one name and address that stay the same while its pods come and go.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 7
-marking: strict
 title: Volumes and StatefulSets
 tagline: How does data outlive a pod?
 description: The shop loses its orders whenever it crashes. You move them to safer and safer places.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: A year later
 description: The cluster has run for a year, and now kubectl fails.
 topic: cluster

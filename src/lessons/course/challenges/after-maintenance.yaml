@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The morning after maintenance
 description: The nodes are healthy, and the pods wait.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The drain never ends
 description: One pod refuses to leave its node.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: No pod can be created
 description: Running pods are fine, but no new pod starts.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Exit code 137
 description: The containers are killed, and their logs show no error.
 topic: pods

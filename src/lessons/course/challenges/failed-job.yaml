@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The migration failed
 description: A Job has given up, and applying it again changes nothing.
 topic: workloads

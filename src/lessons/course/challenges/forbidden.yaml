@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Forbidden, despite the Role
 description: The Role, the binding and the account all exist.
 topic: security

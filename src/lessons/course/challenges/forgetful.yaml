@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: It forgets everything
 description: The app has a persistent volume, and loses its data with every pod.
 topic: storage

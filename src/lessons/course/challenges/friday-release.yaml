@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The Friday release
 description: A new version went out, and nothing came up.
 topic: workloads

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Back from the backup
 description: A namespace was deleted, and only a snapshot of etcd still has it.
 topic: cluster

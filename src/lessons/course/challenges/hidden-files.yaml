@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Where did the home page go?
 description: One file was added, and the others disappeared.
 topic: configuration

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The overlay has no effect
 description: Kustomize reports no error, and changes nothing.
 topic: workloads

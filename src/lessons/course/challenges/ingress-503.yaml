@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: 503 from the front door
 description: One path of an Ingress works, and the new one does not.
 topic: services

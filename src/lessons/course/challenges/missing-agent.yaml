@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: One node is not monitored
 description: A DaemonSet reports all pods ready, but one node has none.
 topic: scheduling

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Something is missing
 description: The image is there, but the containers are never created.
 topic: configuration

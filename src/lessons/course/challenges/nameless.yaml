@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Nobody by that name
 description: The pods, the Service and its endpoints are all as they should be.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Never enough pods
 description: A shop asks for four replicas, and its new pods vanish before they are ready.
 topic: workloads

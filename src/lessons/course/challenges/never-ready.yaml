@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Running, but never ready
 description: The containers run, and the Service will not use them.
 topic: pods

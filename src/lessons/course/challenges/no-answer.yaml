@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The site does not answer
 description: All pods are running, and every request is refused.
 topic: services

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Where are the pods?
 description: The Deployment wants three pods, but there is not even a Pending one.
 topic: configuration

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: No room anywhere
 description: Three empty nodes, and no pod fits.
 topic: scheduling

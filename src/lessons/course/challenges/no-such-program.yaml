@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: It never ran at all
 description: The containers fail, and there is no log to read.
 topic: pods

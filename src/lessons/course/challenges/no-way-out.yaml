@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Allowed, and still blocked
 description: The policy permits exactly this call, and the call fails.
 topic: services

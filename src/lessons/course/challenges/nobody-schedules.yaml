@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Pending, without a reason
 description: New pods stay Pending, and have no events at all.
 topic: cluster

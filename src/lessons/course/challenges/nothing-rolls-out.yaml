@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The release that never arrives
 description: The Deployment has the new image, and the pods have the old one.
 topic: workloads

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: It fails now and then
 description: Three requests in four are answered.
 topic: services

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: A manifest from another time
 description: It worked for years, and this cluster rejects it.
 topic: workloads

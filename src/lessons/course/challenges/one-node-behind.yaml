@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Only one node gets it wrong
 description: The same request works on two workers, and fails on the third.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Right name, wrong place
 description: The Service exists, and its caller cannot find it.
 topic: services

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Hardened to a halt
 description: Since the security review, the app exits at once.
 topic: security

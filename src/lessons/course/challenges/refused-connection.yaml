@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Connection refused
 description: kubectl cannot reach the cluster after an edit.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The data is still there
 description: A claim was deleted by mistake, and the new one does not bind.
 topic: storage

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The reserved node stays empty
 description: A node was set aside for one app, and that app waits.
 topic: scheduling

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Not in this namespace
 description: The Deployment was accepted, but its pods are rejected.
 topic: security

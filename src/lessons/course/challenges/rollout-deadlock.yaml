@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Three nodes, and a fourth pod
 description: The rollout began, and has not moved since.
 topic: scheduling

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The sidecar sees nothing
 description: Both containers run, and no log line gets out.
 topic: pods

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Killed while loading
 description: The app needs time to start, and never gets it.
 topic: pods

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The old price
 description: The ConfigMap was changed, and the app has not noticed.
 topic: configuration

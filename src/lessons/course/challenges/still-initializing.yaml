@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Still initializing
 description: The pods have a node and an address, and their app never starts.
 topic: pods

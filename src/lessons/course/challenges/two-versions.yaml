@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Two versions at once
 description: Every other visitor sees the old version.
 topic: workloads

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Waiting for a disk
 description: A pod waits for its claim, and the claim never gets a volume.
 topic: storage

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The autoscaler does nothing
 description: One pod is busy, and no second one comes.
 topic: workloads

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Up, down, up, down
 description: The containers start, and are gone a moment later.
 topic: pods

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Secure, and silent
 description: Requests are not refused. They just vanish.
 topic: services

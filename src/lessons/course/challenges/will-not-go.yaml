@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Deleted, but still there
 description: A custom resource has been deleted, and its pods are still running.
 topic: security

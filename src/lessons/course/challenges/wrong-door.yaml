@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Ready, but refusing connections
 description: The Service has three endpoints, and none of them answers.
 topic: services

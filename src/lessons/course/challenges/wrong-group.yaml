@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: May scale, but cannot
 description: A Role lists the right resources, and scaling is still forbidden.
 topic: security

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The kubelet will not start
 description: A node is NotReady, and restarting its kubelet does not help.
 topic: cluster

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: The right password is wrong
 description: The Secret looks correct, and the database disagrees.
 topic: configuration

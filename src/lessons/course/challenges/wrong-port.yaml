@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Running, but NotReady
 description: A kubelet runs, and its node is NotReady all the same.
 topic: cluster

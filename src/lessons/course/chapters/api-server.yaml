@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: API server
 tagline: Why does everything go through the API server?
 description: The components of Kubernetes do not give each other orders. They read and write through the API server, which checks every request and notifies everyone who watches.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Cloud controller
 tagline: Who orders a load balancer?
 description: Kubernetes has no load balancers or machines of its own. The cloud controller manager orders load balancers from the cloud, and checks which machines still exist.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: CNI
 tagline: Who gives out addresses?
 description: The network plugin on each node connects pods to the network. See where a pod’s address comes from, how long it lasts, and who can reach it.

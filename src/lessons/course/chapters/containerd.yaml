@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: containerd
 tagline: What is a container?
 description: A container is an ordinary process, started from an image and isolated from others. containerd pulls the image, starts the process, and reports when it exits.

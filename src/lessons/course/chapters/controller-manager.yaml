@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Controller manager
 tagline: Who keeps three replicas running?
 description: A controller keeps comparing the desired state with the actual state, and closes the gap. Take pods away and watch it reconcile.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: DNS
 tagline: Who turns names into addresses?
 description: Pods find each other by the names of Services. CoreDNS answers for them, and is itself just two pods behind a Service.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: etcd
 tagline: What does the cluster remember?
 description: Everything that a cluster knows is stored in etcd, on several computers that have to agree. Take its members away, and see what stops and what keeps working.

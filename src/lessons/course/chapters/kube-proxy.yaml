@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: kube-proxy
 tagline: Who writes the rules?
 description: kube-proxy makes the address of a Service work on every node. Stop it, and see what it was doing.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: kubectl
 tagline: Who carries out my commands?
 description: kubectl is how you talk to a cluster. Ask it for a pod, and see what “created” and “deleted” really promise.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: kubelet
 tagline: Who starts containers?
 description: The kubelet is the cluster’s agent on each node. It runs the pods that are assigned to its node, checks on them, and sends heartbeats.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 5
-marking: strict
 title: Scheduler
 tagline: Which node gets the pod?
 description: The scheduler filters out the nodes that have no room, scores the rest, and binds the pod to the best one. Drag a pod’s CPU request and see it decide.

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Service
 tagline: How can one address mean many pods?
 description: A Service gives a changing set of pods one stable address. Change labels and probes, and see which pods get the requests.

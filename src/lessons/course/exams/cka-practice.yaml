@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: Practice exam for the CKA
 description: Twenty tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
 minutes: 120

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 4
-marking: strict
 title: Practice exam for the CKAD
 description: Seventeen tasks on building, deploying and configuring apps. It is unofficial, and its tasks are our own.
 minutes: 120

@@ -1,6 +1,5 @@
 lesson: 2
 revision: 3
-marking: strict
 title: 'Lab: who does what in a cluster'
 tagline: Find out which component acts next
 description: The lab for the lecture on the architecture of Kubernetes. Students deploy an app, predict what components do, take over the scheduler’s job, and repair a cluster twice. Each student gets different object names.

@@ -11,6 +11,7 @@ import {
   list,
   number,
   oneOf,
+  removed,
   type Schema,
   sentence,
   text,
@@ -26,10 +27,7 @@ export const AIDS = {
   mark: text('The lines of the file and of the output that have this text are highlighted and scrolled to.'),
 };
 
-export const MARKING: Schema = choice(
-  'With `strict`, a repair has to survive the replacement of its pods, "stoppedApps" covers the whole attempt, and a task with "afterPrevious" does not count if it was done too early. At the top of a file, it applies to all tasks and goals.',
-  ['strict'],
-);
+export const MARKING: Schema = choice('Marking is always strict, so this can be left out.', ['strict']);
 
 const MARKED = {
   marking: MARKING,
@@ -50,7 +48,7 @@ const MARKED = {
   lasts: {
     type: 'boolean',
     description:
-      'Whether the work has to survive the replacement of its pods. If it is left out, strict marking asks that of a working app, as far as the solution survives it too.',
+      'Whether the work has to survive the replacement of its pods. If it is left out, marking asks that of a working app, as far as the solution survives it too.',
   },
 } satisfies Record<string, Schema>;
 
@@ -146,10 +144,9 @@ export const GOAL = fields(
   {
     text: sentence('The goal in a few words.', 100),
     until: conditions("What has to hold. Without it, the users' requests have to be answered."),
-    countsScripts: {
-      type: 'boolean',
-      description: 'Without "until", the requests that scripts in pods send have to be answered too.',
-    },
+    countsScripts: removed(
+      'The requests of scripts count only if there are no other users. To require them, add a condition to "also".',
+    ),
     told: choice(
       'With `all`, the text states everything that the conditions ask for, so a link for an exam includes them.',
       ['all'],

@@ -10,6 +10,7 @@ import {
   list,
   map,
   number,
+  removed,
   type Schema,
   sentence,
   TEXT_OR_NUMBER,
@@ -17,7 +18,6 @@ import {
   whole,
 } from '../../../runs/schema/forms.ts';
 import { DIFFICULTIES, TOPICS } from '../../format/curriculum.ts';
-import { MARKING_RULES } from '../../format/lesson.ts';
 import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, MARKING, TASK } from './exercises.ts';
 import { OUTAGE } from './outage.ts';
 import { LAYERS, PART, PARTS, VIEW } from './picture.ts';
@@ -153,12 +153,7 @@ export const LESSON_SCHEMA: Schema = fields(
         'The version of the format, which is 2. Orrery still reads format 1, where some fields are guessed from the sentences.',
       enum: [2, 1],
     },
-    rules: {
-      type: 'integer',
-      description:
-        'The rules for marking that it was written for. With it, a hand-in that looks like one of an earlier release is marked by these rules too.',
-      enum: [MARKING_RULES],
-    },
+    rules: removed('Every hand-in is marked by the current rules.'),
     revision: whole(
       'Raise it when you rewrite a built-in lesson, so that saved work goes on in the released text.',
       1,

@@ -1,4 +1,4 @@
-/** With strict marking, format 1 read the conditions of an exercise as its text seemed to mean them. */
+/** Format 1 reads the conditions of an exercise as its text seems to mean them. */
 
 import { stringsIn } from '../../../model/api/unvalidated.ts';
 import type { Condition } from '../../../model/steps/conditions.ts';
@@ -9,7 +9,7 @@ import { filesOfSteps } from '../../format/named-files.ts';
 import { isOnTemplate } from '../../format/strict-marking.ts';
 
 export function withConditionsAsWorded(lesson: Lesson): Lesson {
-  const { marking, files = {}, stops } = lesson;
+  const { files = {}, stops } = lesson;
   const steps = stops.map(({ prepare, tasks }) => [prepare, tasks?.map(({ solution }) => solution)]);
   // Marks depend on this very search, which also finds the field in the patch of an act.
   const mayPause = /rollout pause|paused\W+true/.test(JSON.stringify([files, steps]));
@@ -20,8 +20,7 @@ export function withConditionsAsWorded(lesson: Lesson): Lesson {
     if (isOnTemplate(condition)) return mayPause ? { strict: false, ...condition } : condition;
     return withPort(condition, text, solution, files);
   };
-  const read = <One extends Exercise>(one: One): One =>
-    (one.marking ?? marking) ? withUntil(one, (condition) => asWorded(condition, one)) : one;
+  const read = <One extends Exercise>(one: One): One => withUntil(one, (condition) => asWorded(condition, one));
   return { ...lesson, stops: stops.map((stop) => withExercises(stop, read)) };
 }
 

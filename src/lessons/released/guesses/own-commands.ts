@@ -1,7 +1,6 @@
-/** Keeps a lesson without `rules` playable whose own commands met `ran` only under the old rules, as a dry run did. */
+/** `ran` once went by the text of the typed line. Where a file's own commands meet it only that way, it also accepts those. */
 
-import { countsAsTyped, PRINTS_ITS_WORDS, pipelinesOf } from '../../../model/released/typed-line.ts';
-import { isRunOf, partsOf, unquoted } from '../../../model/steps/command-words.ts';
+import { commandWordsOf, hasWords, isRunOf, partsOf, unquoted } from '../../../model/steps/command-words.ts';
 import type { Condition } from '../../../model/steps/conditions.ts';
 import type { Step } from '../../../model/steps/steps.ts';
 import { withExercises } from '../../format/exercises.ts';
@@ -10,17 +9,17 @@ import { ownStepsOf } from '../../format/named-files.ts';
 import { conditionsIn, withConditions } from './conditions.ts';
 
 export function withOwnCommandsCounted(lesson: Lesson): Lesson {
-  return lesson.rules === undefined ? { ...lesson, stops: lesson.stops.map(stopCounting) } : lesson;
+  return { ...lesson, stops: lesson.stops.map(stopCounting) };
 }
 
 /** For a stop or a figure that types these steps itself. */
 export function withStepsCounted<Part>(part: Part, steps: readonly Step[]): Part {
-  if (!conditionsIn(part).some((one) => needsOldRules(one, steps))) return part;
-  return withConditions(part, (one) => (needsOldRules(one, steps) ? { ...one, literal: true } : one));
+  if (conditionsIn(part).every((one) => lineThatOnlySays(one, steps) === undefined)) return part;
+  return withConditions(part, (one) => metBy(one, steps));
 }
 
 function stopCounting(stop: Stop): Stop {
-  const solved = withExercises(stop, (one) => withConditions(one, (condition) => forSolution(condition, one.solution)));
+  const solved = withExercises(stop, (one) => withStepsCounted(one, one.solution));
   const { tasks, goal, exam } = solved;
   return {
     ...withStepsCounted(stop, ownStepsOf(stop)),
@@ -30,28 +29,55 @@ function stopCounting(stop: Stop): Stop {
   };
 }
 
-/** It lets through as little as the solution needs. */
-function forSolution(condition: Condition, solution: readonly Step[]): Condition {
-  if (!needsOldRules(condition, solution)) return condition;
-  const variants = ['--dry-run', '--help'].map((flag) => ({ ...condition, ran: `${condition.ran} ${flag}` }));
-  const variant = variants.find(({ ran }) => linesIn(solution).some((line) => wouldRun(line, ran)));
-  return variant && condition.count === undefined ? { any: [condition, variant] } : { ...condition, literal: true };
+/** It lets through as little as the steps need. */
+function metBy(condition: Condition, steps: readonly Step[]): Condition {
+  const line = lineThatOnlySays(condition, steps);
+  if (line === undefined) return condition;
+  const { ran = '', count } = condition;
+  const flagged = EXPANDED.test(ran) ? [] : PRETENCES.map((flag) => `${ran} ${flag}`);
+  const variant = { ...condition, ran: flagged.find((one) => wouldRun(line, one)) ?? commandsWith(ran, line) };
+  if (variant.ran === '') return condition;
+  return count === undefined ? { any: [condition, variant] } : variant;
 }
 
-const linesIn = (steps: readonly Step[]): string[] => steps.filter((step) => typeof step === 'string');
-
+const PRETENCES = ['--dry-run', '--help'];
+const PRINTS_ITS_WORDS = /^\s*(echo|printf|man|which|type|true|:)(\s|$)/;
 /** What the shell replaces before it runs a command. A lesson's own variables are in lower case. */
 const EXPANDED = /\$[A-Z({]|[~`]|\S\*\S|(^|\s)\*/;
 
-function needsOldRules({ ran, strict }: Condition, steps: readonly Step[]): boolean {
-  if (ran === undefined) return false;
-  const lines = linesIn(steps).filter((line) => countsAsTyped({ line, output: '' }, { ran, strict }));
-  return lines.length > 0 && (EXPANDED.test(ran) || !lines.some((line) => wouldRun(line, ran)));
+/** The first line that has the words of `ran`, if no line would meet it. */
+function lineThatOnlySays({ ran }: Condition, steps: readonly Step[]): string | undefined {
+  if (ran === undefined) return undefined;
+  const lines = steps.filter((step) => typeof step === 'string').filter((line) => hasWords(commandWordsOf(line), ran));
+  return EXPANDED.test(ran) || !lines.some((line) => wouldRun(line, ran)) ? lines[0] : undefined;
+}
+
+/** The programs of a line, each with those of the wanted words that the shell hands to it as they are. */
+function commandsWith(wanted: string, line: string): string {
+  const words = wanted.replaceAll('~/', '').split(/\s+/);
+  const plain = words.filter((word) => /\w/.test(word) && !EXPANDED.test(word));
+  const parts = commandTextsOf(line).flatMap((text) => {
+    const own = plain.filter((word) => hasWords(commandWordsOf(text), word));
+    const [program] = text.trim().split(/\s/);
+    const flags = PRETENCES.filter((flag) => text.includes(flag));
+    return own.length === 0 ? [] : [...new Set([program, ...own, ...flags])].join(' ');
+  });
+  return parts.join(' | ');
+}
+
+/** The commands of a line, without its comments. */
+function commandTextsOf(line: string): string[] {
+  const texts = [''];
+  for (const [token] of line.matchAll(/'[^']*'|"[^"]*"|\\.|(?<!\S)#[^\n]*|>&|&&|\|\||\|\s*|./gs)) {
+    if (/^[;&|\n]/.test(token)) texts.push('');
+    else if (!token.startsWith('#')) texts[texts.length - 1] += token;
+  }
+  return texts;
 }
 
 /** A guess from the line's text at what the shell will record. */
 function wouldRun(line: string, wanted: string): boolean {
-  const commands = pipelinesOf(line).flat().flatMap(commandsIn);
+  const commands = commandTextsOf(line).flatMap(commandsIn);
   return partsOf(wanted).every((part) => commands.some((argv, i) => isRunOf(argv, part, commands.slice(i + 1))));
 }
 

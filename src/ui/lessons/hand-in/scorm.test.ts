@@ -57,6 +57,22 @@ it('reports its score, and resumes in the next visit', async () => {
 });
 
 it.each([
+  ['takes a break', 1, false, { lesson_status: 'incomplete', exit: 'suspend', score: { raw: '' } }],
+  ['finishes below it', 1, true, { lesson_status: 'failed', exit: '', score: { raw: '20' } }],
+  ['finishes above it', 4, true, { lesson_status: 'passed', exit: '', score: { raw: '80' } }],
+])(
+  'a platform that applies the pass mark itself is right about a student who %s',
+  async (_, earned, isFinished, core) => {
+    const api = new Scorm12API({ logLevel: 5, mastery_override: true });
+    api.loadFromJSON({ core: { credit: 'credit', lesson_mode: 'normal' }, student_data: { mastery_score: '70' } });
+    const keeper = new LmsKeeper(api, of);
+    expect(await keeper.save(workOf(typed(3)), { earned, possible: 5, done: ['1.1'], isFinished })).toBe(true);
+    keeper.close();
+    expect(JSON.parse(api.renderCMIToJSONString()).cmi.core).toMatchObject(core);
+  },
+);
+
+it.each([
   ['its last stop', [typed(40), { answer: 1 }]],
   ['its first stop', []],
 ])('of work that is too long in %s, the score, the solved tasks and the first commands are kept', async (_, before) => {

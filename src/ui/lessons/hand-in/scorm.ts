@@ -73,10 +73,12 @@ export class LmsKeeper implements Keeper {
     const score = Math.max(Number(this.get('cmi.core.score.raw')) || 0, Math.round((100 * earned) / (possible || 1)));
     const mastery = Number.parseFloat(this.get('cmi.student_data.mastery_score'));
     const status = Number.isNaN(mastery) ? 'completed' : score >= mastery ? 'passed' : 'failed';
+    // When a student leaves, a platform such as Moodle turns any score into passed or failed if there is a pass mark.
+    const reportsScore = possible > 0 && (isFinished || Number.isNaN(mastery));
     const isSet = [
       this.set('cmi.suspend_data', payload),
       this.set('cmi.core.lesson_location', String(work.stops.length)),
-      ...(possible > 0
+      ...(reportsScore
         ? [
             this.set('cmi.core.score.min', '0'),
             this.set('cmi.core.score.max', '100'),

@@ -22,6 +22,7 @@ import { useLesson } from '../player/use-lesson.ts';
 import { useHomeworkReview, warningsOf } from '../player/use-review.ts';
 import { hasCorrections, marksBackup } from './corrections.ts';
 import styles from './homework.module.css';
+import { EarlierRules } from './LostTasks.tsx';
 import { MarksTable } from './MarksTable.tsx';
 import {
   addFiles,
@@ -147,6 +148,7 @@ export default function MarkDialog() {
               )}
             </div>
             {of?.release !== undefined && <p className={form.note}>{HOMEWORK.releasedText}</p>}
+            <EarlierRules rows={rows} />
             {unread > 0 && <p className={styles.warning}>{TEXT.mark.unread(unread)}</p>}
             <MarksTable lesson={lesson} rows={rows} doubted={warnings.map(({ label }) => label)} />
             {isMarked && objections === undefined && <p className={form.note}>{TEXT.set.reviewing}</p>}

@@ -39,7 +39,10 @@ export function MarkEditor({
   const item = itemsOf(lesson)[index] as Item;
   const automatic = automaticOf(row, item, index);
   const own = row.corrections?.[item.label];
-  const [typed, setTyped] = useState(isUnread(row, item) ? '' : String(row.points?.[index] ?? 0));
+  const shown = isUnread(row, item) ? '' : String(row.points?.[index] ?? 0);
+  // What is being typed. Otherwise the field follows the mark, which can also be awarded in the table.
+  const [draft, setDraft] = useState<string>();
+  const typed = draft ?? shown;
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     element.current?.querySelector('input')?.focus({ preventScroll: true });
@@ -51,10 +54,14 @@ export function MarkEditor({
     return points <= item.points ? Math.round(100 * points) / 100 : undefined;
   };
   const setPoints = (text: string): void => {
-    setTyped(text);
+    setDraft(text);
     const points = pointsIn(text);
-    if (points !== undefined)
-      correct(session, row, item, { points: points === automatic && !item.isWritten ? undefined : points });
+    // It is stored even if it equals Orrery's mark, which a later version may change.
+    if (points !== undefined) correct(session, row, item, { points });
+  };
+  const reset = (): void => {
+    setDraft(undefined);
+    correct(session, row, item, { points: undefined });
   };
   const isInvalid = pointsIn(typed) === undefined && !(typed === '' && isUnread(row, item));
   const close = (): void => {
@@ -63,6 +70,9 @@ export function MarkEditor({
   };
   return (
     <div ref={element} className={styles.editor}>
+      <h3>
+        <bdi>{row.student || TEXT.mark.noName}</bdi>
+      </h3>
       <Evidence {...{ lesson, row, index }} />
       <form
         onSubmit={(event) => {
@@ -78,6 +88,7 @@ export function MarkEditor({
             value={typed}
             aria-invalid={isInvalid}
             onChange={({ target }) => setPoints(target.value)}
+            onBlur={() => !isInvalid && setDraft(undefined)}
           />
         </label>
         {isInvalid && (
@@ -98,9 +109,7 @@ export function MarkEditor({
           <StorageWarning work="marks">{TEXT.mark.kept}</StorageWarning>
         </small>
         <div className={form.buttons}>
-          {isChanged(row, item, index) && (
-            <Button onClick={() => setPoints(String(automatic))}>{TEXT.mark.reset(automatic)}</Button>
-          )}
+          {isChanged(row, item, index) && <Button onClick={reset}>{TEXT.mark.reset(automatic)}</Button>}
           <Button type="submit" look="primary">
             {hasNext ? TEXT.mark.nextUnread : TEXT.mark.done}
           </Button>

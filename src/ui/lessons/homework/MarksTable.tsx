@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import {
@@ -9,10 +9,12 @@ import {
   possibleOf,
   type Row,
   totalOf,
+  undecidedIn,
 } from '../../../lessons/homework/gradebook.ts';
 import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { filled } from '../../../model/steps/steps.ts';
 import { useSession } from '../../session/context.ts';
+import { LostTaskNote } from './LostTasks.tsx';
 import { MarkEditor } from './MarkEditor.tsx';
 import { openRow } from './marking.ts';
 import styles from './marks.module.css';
@@ -25,7 +27,7 @@ interface MarksTableProps {
   readonly doubted: readonly string[];
 }
 
-/** A row for each file. Its notes, and the mark that is being changed, stand below it at full width. */
+/** A row for each file. Its notes stand below it, and so does the editor of a mark unless there is room beside the table. */
 export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
   const session = useSession();
   const [opening, setOpening] = useState<Row['file']>();
@@ -55,89 +57,94 @@ export function MarksTable({ lesson, rows, doubted }: MarksTableProps) {
     </tr>
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls.
-    <section className={styles.marks} aria-label={TEXT.mark.table} tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{columns.student}</th>
-            <th scope="col">
-              {columns.points} <small>{TEXT.mark.outOf(possibleOf(items))}</small>
-            </th>
-            {items.map(({ kind, label, text, points, stop }) => (
-              <th key={label} scope="col" title={text.replaceAll('`', '')}>
-                <span className={styles.title}>
-                  {items.filter((item) => item.stop === stop).length > 1
-                    ? text.replaceAll('`', '')
-                    : filled(lesson.stops[stop]?.name, placeholders)}
-                </span>{' '}
-                <small>
-                  {doubted.includes(label) && '⚠ '}
-                  {HOMEWORK.items[kind](label)}
-                </small>{' '}
-                <small>{TEXT.mark.worth(points)}</small>
+    <div className={styles.gradebook}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls. */}
+      <section className={styles.marks} aria-label={TEXT.mark.table} tabIndex={0}>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{columns.student}</th>
+              <th scope="col">
+                {columns.points} <small>{TEXT.mark.outOf(possibleOf(items))}</small>
               </th>
-            ))}
-          </tr>
-        </thead>
-        {rows.map((row) => {
-          const { file, work, points } = row;
-          const name = row.student || TEXT.mark.noName;
-          const index = chosen?.file === file && points ? chosen.index : undefined;
-          const notes = (
-            <p data-problem={work === undefined}>
-              {work && points ? <b>⚠ {row.notes.join(' ')}</b> : row.notes.join(' ')}
-            </p>
-          );
-          return (
-            <tbody key={file}>
-              <tr>
-                <th scope="row" title={file}>
-                  {work === undefined ? (
-                    <bdi>{row.student}</bdi>
-                  ) : (
-                    <button type="button" aria-label={TEXT.mark.openRun(name)} onClick={() => open(row)}>
-                      <bdi>{name}</bdi>
-                    </button>
-                  )}
-                  <small>{opening === file ? TEXT.mark.opening : (work?.studentId ?? file)}</small>
+              {items.map(({ kind, label, text, points, stop }) => (
+                <th key={label} scope="col" title={text.replaceAll('`', '')}>
+                  <span className={styles.title}>
+                    {items.filter((item) => item.stop === stop).length > 1
+                      ? text.replaceAll('`', '')
+                      : filled(lesson.stops[stop]?.name, placeholders)}
+                  </span>{' '}
+                  <small>
+                    {doubted.includes(label) && '⚠ '}
+                    {HOMEWORK.items[kind](label)}
+                  </small>{' '}
+                  <small>{TEXT.mark.worth(points)}</small>
                 </th>
-                {points === undefined ? (
-                  <td colSpan={items.length + 1} className={styles.unmarked}>
-                    {notes}
-                  </td>
-                ) : (
-                  <>
-                    <td data-label={columns.points}>
-                      <b>{totalOf(points)}</b>
+              ))}
+            </tr>
+          </thead>
+          {rows.map((row) => {
+            const { file, work, points } = row;
+            const name = row.student || TEXT.mark.noName;
+            const index = chosen?.file === file && points ? chosen.index : undefined;
+            const notes = (
+              <p data-problem={work === undefined}>
+                {work && points ? <b>⚠ {row.notes.join(' ')}</b> : row.notes.join(' ')}
+              </p>
+            );
+            return (
+              <tbody key={file}>
+                <tr>
+                  <th scope="row" title={file}>
+                    {work === undefined ? (
+                      <bdi>{row.student}</bdi>
+                    ) : (
+                      <button type="button" aria-label={TEXT.mark.openRun(name)} onClick={() => open(row)}>
+                        <bdi>{name}</bdi>
+                      </button>
+                    )}
+                    <small>{opening === file ? TEXT.mark.opening : (work?.studentId ?? file)}</small>
+                  </th>
+                  {points === undefined ? (
+                    <td colSpan={items.length + 1} className={styles.unmarked}>
+                      {notes}
                     </td>
-                    {items.map((item, i) => (
-                      <Mark
-                        key={item.label}
-                        {...{ lesson, row, item, name }}
-                        index={i}
-                        isOpen={i === index}
-                        onClick={() => setChosen(i === index ? undefined : { file, index: i })}
-                      />
-                    ))}
-                  </>
-                )}
-              </tr>
-              {points && row.notes.length > 0 && below(notes)}
-              {index !== undefined &&
-                below(
-                  <MarkEditor
-                    key={index}
-                    {...{ lesson, row, index }}
-                    hasNext={next !== undefined}
-                    onClose={() => setChosen(next)}
-                  />,
-                )}
-            </tbody>
-          );
-        })}
-      </table>
-    </section>
+                  ) : (
+                    <>
+                      <td data-label={columns.points}>
+                        <b>{totalOf(points)}</b>
+                      </td>
+                      {items.map((item, i) => (
+                        <Mark
+                          key={item.label}
+                          {...{ lesson, row, item, name }}
+                          index={i}
+                          isOpen={i === index}
+                          onClick={() => setChosen(i === index ? undefined : { file, index: i })}
+                        />
+                      ))}
+                    </>
+                  )}
+                </tr>
+                {row.lost?.map((lost) => (
+                  <Fragment key={lost.item.label}>{below(<LostTaskNote row={row} lost={lost} />)}</Fragment>
+                ))}
+                {points && row.notes.length > 0 && below(notes)}
+                {index !== undefined &&
+                  below(
+                    <MarkEditor
+                      key={index}
+                      {...{ lesson, row, index }}
+                      hasNext={next !== undefined}
+                      onClose={() => setChosen(next)}
+                    />,
+                  )}
+              </tbody>
+            );
+          })}
+        </table>
+      </section>
+    </div>
   );
 }
 
@@ -156,6 +163,7 @@ function Mark({ lesson, row, name, item, index, isOpen, onClick }: MarkProps) {
   const what = HOMEWORK.items[item.kind](item.label);
   const comment = row.corrections?.[item.label]?.comment?.trim();
   const isOwn = isChanged(row, item, index) || Boolean(comment);
+  const isLost = undecidedIn(row).some((lost) => lost.item.label === item.label);
   return (
     <td data-label={what} data-done={points > 0 && (points >= item.points || 'partly')}>
       <button
@@ -169,6 +177,7 @@ function Mark({ lesson, row, name, item, index, isOpen, onClick }: MarkProps) {
       >
         {isUnread(row, item) ? TEXT.mark.read : points}
         {isOwn && ' ✎'}
+        {isLost && ' ⚠'}
       </button>
     </td>
   );

@@ -13,6 +13,7 @@ import {
   withGrade,
 } from '../../../lessons/homework/gradebook.ts';
 import { MAX_HAND_IN_BYTES } from '../../../lessons/homework/hand-in.ts';
+import type { LostTask } from '../../../lessons/homework/lost-tasks.ts';
 import { versionOfHandIns } from '../../../lessons/homework/released-homework.ts';
 import { SetbackError } from '../../../model/steps/setback.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
@@ -177,6 +178,15 @@ export function correct(session: Session, { work }: Row, { label }: Item, change
   showCorrections(session, work.student);
 }
 
+/** Gives the full points of tasks that an earlier hand-in has lost. A mark that the teacher has stored stays. */
+export function award(session: Session, row: Row, lost: readonly LostTask[]): void {
+  if (row.work === undefined) return;
+  const stored = correctionsOf(row.work);
+  for (const { item } of lost)
+    if (stored[item.label]?.points === undefined) keepCorrections(row.work, { [item.label]: { points: item.points } });
+  showCorrections(session, row.work.student);
+}
+
 /** Brings the table up to date with the corrections that the browser keeps, of one student or of all. */
 export function showCorrections(session: Session, student?: string): void {
   const store = markingStore(session);
@@ -202,7 +212,7 @@ export function clear(session: Session): void {
 }
 
 /** Shows a student's run in place of the page's cluster. Marking goes on meanwhile. */
-export async function openRow(session: Session, { work, file, grade }: Row): Promise<void> {
+export async function openRow(session: Session, { work, file }: Row): Promise<void> {
   const { of } = markingStore(session).getState();
   if (of === undefined || work === undefined) return;
   const { dialog } = session.view.getState();
@@ -214,13 +224,7 @@ export async function openRow(session: Session, { work, file, grade }: Row): Pro
   };
   try {
     const { lesson, text: source, id, release } = of;
-    await showWork(
-      session,
-      lesson,
-      { ...work, rules: grade?.rules ?? work.rules },
-      { source, id, release, auto: 'nothing' },
-      askIfWanted,
-    );
+    await showWork(session, lesson, work, { source, id, release, auto: 'nothing' }, askIfWanted);
     if (!isWanted) return;
   } catch (error) {
     markingStore(session).setState({ problem: TEXT.mark.notOpened((error as Error).message) });

@@ -1,6 +1,5 @@
 import type { HandIn } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { underRules } from '../../../lessons/released/hand-ins.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { openBackgroundEngine } from '../player/background.ts';
@@ -21,12 +20,11 @@ export async function showWork(
 ): Promise<void> {
   const engine = openBackgroundEngine();
   const shown = { ...work, stops: work.stops.slice(0, upTo + 1) };
-  const { run, visits, rules } = await engine
+  const { run, visits } = await engine
     .call('teaching', 'grade', { lesson, work: shown, withRun: true })
     .finally(engine.close);
   if (!isStillWanted()) return;
-  // Work that goes on is ticked off by the rules under which it was begun.
-  const opened = source ?? underRules(lesson, rules, work);
+  const opened = source ?? lesson;
   const index = visits.length - 1;
   const stop = lesson.stops[index];
   const visit = visits[index];

@@ -1,6 +1,6 @@
 import { dump } from 'js-yaml';
 import type { Draft, DraftedStop } from '../../../lessons/format/calls.ts';
-import { type Lesson, MARKING_RULES, type Stop, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
+import { type Lesson, type Stop, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
 import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import type { Step } from '../../../model/steps/steps.ts';
 import { recordedStop } from './recorded-stop.ts';
@@ -34,8 +34,6 @@ export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
     commentOn(leftOut) +
     yamlOf({
       lesson: 2,
-      rules: MARKING_RULES,
-      marking: 'strict',
       title: TEXT.made.title,
       cluster,
       ...withManifestFiles(written),
@@ -66,8 +64,6 @@ export function textOfDetour(leadIn: Lesson, draft: Draft, title: string, layers
     commentOn(draft.leftOut) +
     yamlOf({
       ...leadIn,
-      rules: MARKING_RULES,
-      marking: 'strict',
       title: plain(title, NAME_LENGTH),
       cluster: draft.cluster,
       stops: [...leadIn.stops, ...stops],

@@ -10,7 +10,7 @@ import { addressOf, OPERATOR_LESSONS, type PageData, standingOf } from './catalo
 import { ExplainedIn } from './ExplainedIn.tsx';
 import { OwnOperator } from './OwnOperator.tsx';
 import { PROGRESS_BACKUP } from './progress/backup.ts';
-import { missedOf } from './progress/solved.ts';
+import { predictionsIn } from './progress/solved.ts';
 import { Cheer } from './stars/Cheer.tsx';
 import { OwnShop } from './stars/OwnShop.tsx';
 import { FinalScore } from './stars/Score.tsx';
@@ -21,8 +21,8 @@ import { TEXT } from './text.ts';
 /** What a lesson has shown, and where to go next. */
 export function End({ data, lesson }: { readonly data: PageData; readonly lesson: Lesson }) {
   const state = useLesson((all) => all);
-  const answered = Object.keys(state.answers).map(Number);
-  const right = answered.filter((index) => !missedOf(state).includes(index));
+  const answered = Object.values(predictionsIn(state));
+  const right = answered.filter(Boolean);
   const { learned, commands } = lesson;
   useFocus('end');
   return (

@@ -13,6 +13,8 @@ export interface Learnt {
   readonly stop?: number;
   /** The stops whose tasks the reader has done. Older progress has none, and there those before `stop` count. */
   readonly solved?: readonly number[];
+  /** By stop: whether its question was answered rightly the last time. */
+  readonly predicted?: Readonly<Record<number, boolean>>;
   /** The stars that the reader has earned in it. */
   readonly earned?: readonly string[];
   /** The reader has come to its end, perhaps by skipping. */

@@ -39,6 +39,22 @@ it('completes a lesson only when its skipped stop has been done, also on a later
   expect(isDone()).toBe(true);
 });
 
+it('remembers the predictions from before a restart of the browser', () => {
+  const question = { ask: 'Which?', answers: [{ text: 'This', right: true }, { text: 'That' }] };
+  const quiz: Lesson = { ...lesson, stops: ['a', 'b', 'c', 'd'].map((name) => ({ name, question })) };
+  const at = (index: number, answers: LessonState['answers']): LessonState => ({
+    ...NO_LESSON,
+    lesson: quiz,
+    id: 'quiz',
+    index,
+    answers,
+    phase: 'reached',
+  });
+  noteProgress(at(1, { 0: 0, 1: 1 }), at(1, { 0: 0 }));
+  noteProgress(at(3, { 3: 0 }), NO_LESSON);
+  expect(progress.getState().lessons.quiz).toMatchObject({ isDone: true, missed: [1, 2] });
+});
+
 it('counts the stops before a place that an older version has saved', () => {
   note('three', { stop: 2 });
   play('skipped', 'skipped', 'solved');

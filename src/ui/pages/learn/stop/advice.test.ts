@@ -3,7 +3,7 @@ import { createCluster } from '../../../../engine/cluster.ts';
 import { loadAllParts } from '../../../../engine/parts.ts';
 import type { Task } from '../../../../lessons/format/lesson.ts';
 import { Performer, stepHostOf } from '../../../../runs/steps/performer.ts';
-import { outputSince } from '../../../../runs/steps/typed-commands.ts';
+import { commandsSince } from '../../../../runs/steps/typed-commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
 import { adviceOn, answerToLoss } from './advice.ts';
 
@@ -112,7 +112,9 @@ it.each([
   ['kubectl get pods', 'The port is wrong.'],
 ])('answers what the terminal really prints for `%s`', (line, text) => {
   new Performer(host, {}).inTurn([line], 'test');
-  const output = outputSince(host.cluster, {}, true).join('\n');
+  const output = commandsSince(host.cluster, {}, true)
+    .map(({ output }) => output)
+    .join('\n');
   expect(adviceOn(TASK, MARK, { line, output }, { 'shop.yaml': {} }, false, PODS).text).toBe(text);
 });
 
