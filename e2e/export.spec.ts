@@ -52,7 +52,7 @@ test('the view that is shown is saved as SVG and PNG, and a recording can be can
     },
     [...png],
   );
-  expect(corner).toEqual([0x0d, 0x12, 0x18, 255]);
+  expect(corner).toEqual([0x0e, 0x12, 0x18, 255]);
 
   await dialog.getByRole('button', { name: say('export.video') }).click();
   await expect(dialog.getByRole('progressbar')).toBeVisible();

@@ -1,10 +1,11 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
 
-import { isLessonMap } from '../../model/view-addresses.ts';
+import { isLessonMap, viewFor } from '../../model/view-addresses.ts';
 import type { Replay } from '../../replay/replay.ts';
 import type { Step } from '../../replay/steps.ts';
 import { progressOf, whatIsSaid } from '../../scene/health/what-is-said.ts';
 import { Beads } from '../../scene/kit/beads.ts';
+import { captionFor } from '../../scene/kit/caption.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import { beadMarks, flightMarks, pathsIn, withMarks } from '../../scene/kit/motion.ts';
@@ -39,7 +40,8 @@ export async function* storyFrames(
   const glides = new Glides();
   let done: number | undefined;
   for await (const step of steps) {
-    const { beat, caption, captionOfWait } = step;
+    const { beat, captionOfWait } = step;
+    const caption = step.caption && captionFor(viewFor(step.view ?? view, state), step.caption);
     const draw = async (own = step.focus): Promise<Scene> => {
       const scene = await replay.scene(step.view ?? view, { ...focus, ...own }, size);
       beads.show(scene);

@@ -1,9 +1,11 @@
 /** The band with a sentence below a picture, as a scene. The page has it as HTML; exported pictures use this one. */
+import { drawsMap, isIdea } from '../../model/view-addresses.ts';
 import { INK, LINE, SOFT, SURFACE } from './colours.ts';
 import { wrap } from './drawing/measure.ts';
 import { row, stepNumber, text } from './drawing/row.ts';
 import { clamp } from './geometry.ts';
-import type { Mark, Scene } from './scene.ts';
+import { TYPE } from './scales.ts';
+import type { Mark, Scene, Situation } from './scene.ts';
 
 export interface Caption {
   /** A line about a component gets the number that the component has in the picture. */
@@ -15,11 +17,21 @@ export interface Caption {
 export const captionOf = (caption: Caption | string): Caption =>
   typeof caption === 'string' ? { lines: [{ text: caption }] } : caption;
 
+export const captionOfSituation = ({ lead, rest }: Situation): Caption => ({
+  lines: [{ text: lead, isBold: true }, { text: rest }].filter(({ text }) => text !== ''),
+});
+
 /** What a scene says of itself, for when no story is told. */
-export const captionOfScene = ({ situation }: Scene): Caption | undefined =>
-  situation && {
-    lines: [{ text: situation.lead, isBold: true }, { text: situation.rest }].filter(({ text }) => text !== ''),
-  };
+export const captionOfScene = ({ situation }: Scene): Caption | undefined => situation && captionOfSituation(situation);
+
+/** The map and the pictures of ideas do not number the components that a sentence names. */
+export const numbersComponents = (view: string): boolean => !drawsMap(view) && !isIdea(view);
+
+/** A caption has only the numbers that its view has too. */
+export const captionFor = (view: string, caption: Caption): Caption =>
+  numbersComponents(view)
+    ? caption
+    : { ...caption, lines: caption.lines.map(({ text, isBold }) => ({ text, isBold })) };
 
 const PAD = 12;
 const NOTE = 20;
@@ -41,10 +53,11 @@ export function captionScene({ lines, note }: Caption, width: number, height?: n
       })),
     );
   const heightAt = (size: number): number => top + rowsAt(size).length * size * LEADING;
-  let size = Math.round(clamp(width / 62, 15, 21));
+  let size = Math.round(clamp(width / 62, TYPE.m, TYPE.xl));
   while (height !== undefined && size > 12 && heightAt(size) > height - PAD) size--;
   const whole = height ?? Math.ceil(heightAt(size) + 2 * PAD);
   const first = note === undefined ? Math.max(PAD / 2, (whole - heightAt(size)) / 2) : PAD - 2;
+  const hasHeadline = lines.some(({ isBold }) => isBold);
   let numbers = 0;
   const marks: Mark[] = [
     { type: 'rect', x: 0, y: 0, width, height: whole, fill: SURFACE },
@@ -55,7 +68,7 @@ export function captionScene({ lines, note }: Caption, width: number, height?: n
       const number = isFirst && component !== undefined && stepNumber(++numbers, size + 3);
       return [
         ...(number ? number.draw(margin, y) : []),
-        ...text(words, { size, isBold, colour: INK }).draw(margin + indent, y),
+        ...text(words, { size, isBold, colour: hasHeadline && !isBold ? SOFT : INK }).draw(margin + indent, y),
       ];
     }),
   ];

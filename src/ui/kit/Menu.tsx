@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { moveAmongButtons } from './arrow-keys.ts';
 import { Icon, type IconName } from './icons.tsx';
 import styles from './Menu.module.css';
 import { useGivesFocusBack } from './use-gives-focus-back.ts';
@@ -61,25 +62,11 @@ export function MenuList({
   useEffect(() => {
     list.current?.querySelector('[aria-checked="true"]:focus')?.scrollIntoView({ block: 'nearest' });
   }, []);
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button:enabled') ?? [])];
-    const current = buttons.indexOf(document.activeElement as HTMLElement);
-    const next = {
-      ArrowDown: current + 1,
-      ArrowRight: current + 1,
-      ArrowUp: current - 1,
-      ArrowLeft: current - 1,
-      Home: 0,
-      End: buttons.length - 1,
-    }[event.key];
-    if (next !== undefined) {
-      event.preventDefault();
-      buttons[(next + buttons.length) % buttons.length]?.focus();
-    } else if (event.key === 'Escape' || event.key === 'Tab') {
-      event.preventDefault();
-      event.stopPropagation();
-      onDone();
-    }
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (moveAmongButtons(event) || (event.key !== 'Escape' && event.key !== 'Tab')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    onDone();
   };
   const rows = items.filter(({ isShort }) => !isShort).length;
   const item = (of: MenuItem): ReactNode => <Item key={of.id} item={of} onDone={onDone} />;

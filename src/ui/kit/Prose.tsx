@@ -11,6 +11,10 @@ export const inTurns = (pieces: readonly string[], marked: Render, plain: Render
 
 const unbroken: Render = (piece) => <span className="unbroken">{piece}</span>;
 
+/** A name such as `kind-worker` stays on one line. */
+export const withWholeNames = (words: string): ReactNode =>
+  inTurns(words.split(/(?<![\w-])(?![\w-]{31})(\w+(?:-\w+)+)/), unbroken);
+
 /** A command breaks between its words, and not at the dashes of a flag. Code of several lines is a block. */
 export const code = (text: string): ReactNode => (
   <code className={text.includes('\n') ? 'lines' : undefined}>{inTurns(text.split(UNBROKEN), unbroken)}</code>

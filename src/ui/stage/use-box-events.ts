@@ -74,6 +74,8 @@ export function useBoxEvents(scene: Scene, camera: Camera, perform: (action: Act
       if (wire?.action !== undefined) return perform(wire.action);
       const box = boxPressed(event);
       if (box === undefined || putOnSide(session, box.id)) return;
+      // The second half of a double click would put the plug back in, or pull it twice.
+      if (box.action?.do === 'power' && event.detail > 1) return;
       if (box.action !== undefined) perform(box.action);
       // Enter selects a box, and a second Enter goes into it.
       else if (!(event.detail === 0 && isShownBy(box, session.view.getState().selection) && open(box)))

@@ -40,7 +40,11 @@ export function whyProcessIsDown(exam: Examination, address: string): Cause | un
   const fault =
     faultOn(exam, address, 'component-crash') ??
     (component === 'kube-proxy' ? faultOn(exam, machine, 'kube-proxy-stop') : undefined);
-  const own: Cause = { subject: address, fact: { say: 'component-down', component: name, machine }, ...endedBy(fault) };
+  const own: Cause = {
+    subject: address,
+    fact: { say: 'component-down', component: name, machine },
+    ...endedBy(exam, fault),
+  };
   if (fault !== undefined) return whyMachineIsDown(exam, machine) ?? own;
   const other = whyAgentsAreDown(exam, machine) ?? whatItLacks(exam, address);
   if (other) return reachedThrough(other, address);

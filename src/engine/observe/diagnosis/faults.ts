@@ -13,13 +13,18 @@ export const JUST_HEALED = { say: 'fault-just-ended' } as const;
 export const causeOfFault = (exam: Examination, active: ActiveFault): Cause => ({
   subject: subjectOf(exam, active.fault),
   fact: { say: 'fault-begun', fault: active.fault },
-  ...endedBy(active),
+  ...endedBy(exam, active),
 });
 
 /** What a cause gets from the fault that has brought it about, if one has. */
-export function endedBy(active: ActiveFault | undefined): Pick<Cause, 'fault' | 'repairs' | 'isInfrastructure'> {
+export function endedBy(
+  exam: Examination,
+  active: ActiveFault | undefined,
+): Pick<Cause, 'fault' | 'repairs' | 'isInfrastructure'> {
   if (active === undefined) return { isInfrastructure: true };
-  const repair: Repair = { acts: [{ act: 'heal', id: active.id }] };
+  // The same fault can be made twice, and the cause lasts until both have ended.
+  const same = exam.faults.filter(({ fault }) => JSON.stringify(fault) === JSON.stringify(active.fault));
+  const repair: Repair = { acts: same.map(({ id }) => ({ act: 'heal', id })) };
   return { isInfrastructure: true, fault: active.id, repairs: [repair] };
 }
 

@@ -36,7 +36,7 @@ export function whyAgentIsDown(exam: Examination, agent: 'kubelet' | 'containerd
   const about = {
     subject,
     through: [machineKey(exam, machine)],
-    ...endedBy(faultOn(exam, machine, agent === 'kubelet' ? 'kubelet-stop' : 'runtime-stop')),
+    ...endedBy(exam, faultOn(exam, machine, agent === 'kubelet' ? 'kubelet-stop' : 'runtime-stop')),
   };
   if (system.services[agent] === 'stopped' || about.fault)
     return { ...about, fact: { say: 'agent-stopped', agent, machine } };

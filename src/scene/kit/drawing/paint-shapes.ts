@@ -3,8 +3,11 @@
 import type { Palette } from '../svg.ts';
 import type { Shape } from './shapes.ts';
 
+/** A text that is only this much wider than it was measured keeps its shape. */
+const ROUNDING = 1;
+
 export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly Shape[], palette: Palette): void {
-  for (const { tag, attributes, text = '' } of shapes) {
+  for (const { tag, attributes, text = '', room } of shapes) {
     const { fill = 'none', stroke, strokeDasharray = '', transform = '' } = attributes;
     const { x = 0, y = 0, width = 0, height = 0, rx = 0, cx = 0, cy = 0, r = 0 } = attributes as Record<string, number>;
     context.save();
@@ -19,7 +22,7 @@ export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly 
       context.font = `${fontWeight} ${fontSize}px ${className === 'mono' ? palette.mono : palette.font}`;
       context.letterSpacing = `${letterSpacing}px`;
       context.textAlign = attributes.textAnchor === 'end' ? 'right' : attributes.textAnchor ? 'center' : 'left';
-      context.fillText(text, x, y);
+      context.fillText(text, x, y, room && room + ROUNDING);
     } else {
       const path = new Path2D(attributes.d as string | undefined);
       if (tag === 'rect') path.roundRect(x, y, width, height, rx);

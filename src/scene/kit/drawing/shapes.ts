@@ -11,6 +11,8 @@ export interface Shape {
   readonly tag: 'text' | 'rect' | 'path' | 'circle';
   readonly attributes: Readonly<Record<string, string | number | undefined>>;
   readonly text?: string;
+  /** How wide the text was measured. In a wider font it must take no more, or it would run into the next word. */
+  readonly room?: number;
 }
 
 const ROUND = { strokeLinecap: 'round', strokeLinejoin: 'round' } as const;
@@ -31,7 +33,9 @@ export function markShapes(mark: Mark): Shape[] {
         ...anchor,
         ...turn,
       };
-      return [{ tag: 'text', attributes: { ...attributes, fontWeight: isBold ? 600 : undefined }, text }];
+      return [
+        { tag: 'text', attributes: { ...attributes, fontWeight: isBold ? 600 : undefined }, text, room: mark.width },
+      ];
     }
     case 'icon': {
       const { x, y, name, size, colour } = mark;

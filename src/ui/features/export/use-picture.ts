@@ -1,12 +1,14 @@
 import { useEffect, useState } from 'react';
 import { isIdea, viewFor } from '../../../model/view-addresses.ts';
+import { captionOfSaid } from '../../../scene/health/caption-of-said.ts';
 import { askedScene } from '../../../scene/kit/answered.ts';
-import { type Caption, captionOfScene } from '../../../scene/kit/caption.ts';
+import { type Caption, captionFor, captionOfScene } from '../../../scene/kit/caption.ts';
+import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { loadView } from '../../../scene/views.ts';
 import { useSession } from '../../session/context.ts';
-import { useFocus, useSentence } from '../../stage/Diagram.tsx';
+import { saidLast, useFocus, useSentence } from '../../stage/Diagram.tsx';
 
 export interface ExportedScene {
   readonly view: string;
@@ -14,25 +16,33 @@ export interface ExportedScene {
   readonly caption?: Caption;
 }
 
-/** What the stage shows, without its controls. It is taken anew for each size, and otherwise stays while the cluster goes on. */
+/** A saved picture has no controls. */
+export const withoutSwitches = (focus: Focus): Focus => ({ ...focus, choices: { ...focus.choices, switches: 'off' } });
+
+/** What the stage shows, with what the page says. It is taken anew for each size, and otherwise stays while the cluster goes on. */
 export function usePicture(alone: Size, withCaption: Size): ExportedScene | undefined {
-  const { source, mirror, view: viewStore } = useSession();
+  const session = useSession();
+  const { source, mirror } = session;
   const focus = useFocus(false);
   const sentence = useSentence();
   const [picture, setPicture] = useState<ExportedScene>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the preview must be what is saved, so it does not follow the story.
   useEffect(() => {
     let isWanted = true;
-    const view = viewStore.getState().address;
-    const caption = sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
+    const view = session.view.getState().address;
+    const drawn = viewFor(view, mirror);
+    const { said } = saidLast(session);
+    // A slide has its own words, and no narrator.
+    const ofSlide = sentence && { lines: sentence.lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
+    const words = said ? captionOfSaid(said) : ofSlide;
+    const caption = words && captionFor(drawn, words);
     const size = caption || isIdea(view) ? withCaption : alone;
     const take = async (): Promise<void> => {
       const scene = await askedScene(
         (query) => source.query(query),
-        await loadView(viewFor(view, mirror)),
+        await loadView(drawn),
         mirror,
-        // A saved picture has no controls.
-        { ...focus, choices: { ...focus.choices, switches: 'off' } },
+        withoutSwitches(focus),
         size,
       );
       if (isWanted) setPicture({ view, scene, caption: caption ?? (isIdea(view) ? captionOfScene(scene) : undefined) });

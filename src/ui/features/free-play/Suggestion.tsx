@@ -17,9 +17,10 @@ interface SuggestionProps {
   readonly isPrimary?: boolean;
 }
 
-/** One thing to try, and a menu with the others. */
+/** One thing to try, and a menu with all of them. */
 export function Suggestion({ items, isPrimary = false }: SuggestionProps): ReactNode {
-  const [[first, ...others], handlers] = useHeld(items);
+  const [held, handlers] = useHeld(items);
+  const [first] = held;
   const element = useRef<HTMLDivElement>(null);
   useFadeIn(element, first?.id);
   if (first === undefined) return null;
@@ -28,13 +29,14 @@ export function Suggestion({ items, isPrimary = false }: SuggestionProps): React
       <Button
         look={isPrimary ? 'primary' : 'outlined'}
         title={first.label}
+        data-suggestion=""
         disabled={first.disabled}
         onClick={first.run}
       >
         <span>{first.label}</span>
       </Button>
-      <div data-hidden={others.length === 0}>
-        <MenuButton label={TEXT.suggestions} className={styles.others} align="end" up items={() => others}>
+      <div data-hidden={held.length === 1}>
+        <MenuButton label={TEXT.suggestions} className={styles.others} align="end" up items={() => held}>
           <Icon name="more" />
         </MenuButton>
       </div>

@@ -26,7 +26,15 @@ export function RepairButton({ repair, title, small, onAct }: RepairButtonProps)
     void carryOut(session, { acts: repair.acts });
   };
   return (
-    <Button small={small} className={styles.repair} title={title} onClick={run}>
+    <Button
+      look={small ? 'outlined' : 'primary'}
+      small={small}
+      icon="repair"
+      className={styles.repair}
+      title={title}
+      data-repair=""
+      onClick={run}
+    >
       {TEXT.repair}
     </Button>
   );

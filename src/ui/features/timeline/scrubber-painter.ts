@@ -12,6 +12,8 @@ const DOT = 3;
 const REACH = 6;
 /** The radius of the playhead: at the newest moment, and while it is in use. */
 const KNOB = { atRest: 4.5, inUse: 7 };
+/** While only some requests fail, a few seconds may pass without one. They do not end the red. */
+const LUCKY_MS = 3_000;
 const COLOURS = {
   line: '--line',
   ink: '--ink-soft',
@@ -91,7 +93,11 @@ export class ScrubberPainter extends Strip {
     const { requests = [], marks } = mirror.record;
     context.clearRect(0, 0, this.width, height);
     fill(requests.length > 0 ? served : line, 0, this.width);
-    for (const { from, to, isBad } of requests) if (isBad) fill(bad, xOf(from), xOf(to));
+    const failures = requests.filter(({ isBad }) => isBad);
+    for (const [i, { from, to }] of failures.entries()) {
+      const next = failures[i + 1]?.from ?? Number.POSITIVE_INFINITY;
+      fill(bad, xOf(from), xOf(next - to <= LUCKY_MS ? next : to));
+    }
     const isInUse = this.#held || this.#isPointedAt;
     if (isInUse) for (const { at } of marks) dot(ink, at, DOT);
     dot(brand, mirror.now, isInUse || mirror.now < newest ? KNOB.inUse : KNOB.atRest);

@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { withWholeNames } from '../Prose.tsx';
 import { EXPLANATION_ID } from './Explanation.tsx';
 import { explain, explaining, explainNothing, useFinder } from './explaining.ts';
 import styles from './Term.module.css';
@@ -44,11 +45,11 @@ export function Term({ of, children }: TermProps) {
 /** A text of sentences, in which words of the trade are explained. */
 export function Explained({ text }: { readonly text: string }) {
   const finder = useFinder();
-  if (finder === undefined) return text;
+  if (finder === undefined) return withWholeNames(text);
   return finder.split(text).map(({ text: piece, term }, i) =>
     term === undefined ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: a piece is its place in the text.
-      <Fragment key={i}>{piece}</Fragment>
+      <Fragment key={i}>{withWholeNames(piece)}</Fragment>
     ) : (
       <Term key={term} of={term}>
         {piece}

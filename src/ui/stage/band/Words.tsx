@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { lossesOf } from '../../../model/traffic/tallies.ts';
-import { drawsMap } from '../../../model/view-addresses.ts';
 import { divided } from '../../../scene/health/answer-lead.ts';
 import type { AnswerLine, Said, Verdict } from '../../../scene/health/what-is-said.ts';
+import { numbersComponents } from '../../../scene/kit/caption.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../scene/kit/scene.ts';
 import { comingText, type Sentence, sentenceOf, waitText, writtenSentence } from '../../../scene/kit/sentence.ts';
@@ -197,9 +197,7 @@ interface LinesProps {
 }
 
 function Lines({ sentence: { beat, lines: short, numbered }, isComing, isUnderWay }: LinesProps): ReactNode {
-  const view = useDrawnView();
-  // The map and the pictures of ideas have no such numbers, or have their own.
-  const isNumbered = !drawsMap(view) && !view.startsWith('idea/');
+  const isNumbered = numbersComponents(useDrawnView());
   const lines = short.map((line) => (beat ? { ...line, text: unclipped(line.text, beat.fact) } : line));
   const all = lines.map(({ text }) => text).join(' ');
   return (

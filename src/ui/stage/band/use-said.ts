@@ -7,9 +7,13 @@ import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { answerStore } from '../../session/narration/answer.ts';
 import { progressIn, saidIn, type Voices } from '../../session/narration/moment.ts';
+import { perSession } from '../../session/per-session.ts';
 import { useHealth, useMirror, usePlayback } from '../../session/selectors.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { situationStore } from './situation.ts';
+
+/** What the page says at present, for an export. */
+export const saidLast = perSession((): { said?: Said } => ({}));
 
 export function useSaid(
   voices: Pick<Voices, 'hasDiagnosis' | 'event' | 'isLeftOut' | 'isNeverBlank' | 'isRead'> & {
@@ -37,6 +41,12 @@ export function useSaid(
     isAnswerRead: answer === readAnswer,
     isRead: useHasBeenRead(isScripted) || voices.isRead,
     isStalled: useIsStalled(),
+  });
+  useEffect(() => {
+    saidLast(session).said = said;
+    return () => {
+      saidLast(session).said = undefined;
+    };
   });
   const isAnswer = said.voice === 'answer';
   useEffect(() => {

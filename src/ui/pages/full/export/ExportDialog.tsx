@@ -16,7 +16,7 @@ import { openHandout, singleFileOf } from '../../../lessons/handout/lesson-files
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
 import { useMirror } from '../../../session/selectors.ts';
-import { useRoom } from '../../../stage/Diagram.tsx';
+import { useReaderFocus, useRoom } from '../../../stage/Diagram.tsx';
 import { record, type Scope } from './record.ts';
 
 /** These include the caption. */
@@ -49,13 +49,14 @@ export default function ExportDialog(): ReactNode {
   const [wanted, setScope] = useState<Scope>();
   const scope = wanted ?? scopes[0];
 
+  const shown = useReaderFocus(false);
   const { saving, save, cancel } = useSaving();
   const name = `orrery ${picture?.view}`;
   const saveMovie = (format: MovieFormat): Promise<void> =>
     save(scope === 'lesson' && lesson ? lesson.title : 'orrery story', (signal, onProgress) => {
       onProgress(0);
       const size = sizeBeside(captionHeight);
-      return record(session, scope as Scope, { format, size, captionHeight, theme, signal, onProgress });
+      return record(session, scope as Scope, shown, { format, size, captionHeight, theme, signal, onProgress });
     });
   // A button that is disabled while it has the focus would lose it.
   const busy = { 'aria-disabled': saving.done !== undefined };

@@ -6,6 +6,8 @@ import { storyFrames } from '../../../../client/export/story-frames.ts';
 import { lessonSteps } from '../../../../lessons/walk/lesson-steps.ts';
 import { Replay } from '../../../../replay/replay.ts';
 import { beginningsOf, type Step, storySteps } from '../../../../replay/steps.ts';
+import type { Focus } from '../../../../scene/kit/focus.ts';
+import { withoutSwitches } from '../../../features/export/use-picture.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
@@ -13,9 +15,11 @@ import { readingMs } from '../../../session/story.ts';
 
 export type Scope = 'story' | 'run' | 'lesson';
 
-export async function record(session: Session, scope: Scope, options: MovieOptions): Promise<Blob> {
-  const { address: view, choices, selection } = session.view.getState();
-  const focus = { choices, selection, only: session.direction.getState().only, hasControls: false };
+/** `shown` is how the page draws its view, so that the movie shows the same. */
+export async function record(session: Session, scope: Scope, shown: Focus, options: MovieOptions): Promise<Blob> {
+  const view = session.view.getState().address;
+  // The page's failures are counted from its last action, and a movie may begin before that.
+  const focus = { ...withoutSwitches(shown), memory: shown.memory && { ...shown.memory, baseline: undefined } };
   const replay = new Replay(openLine, options.signal);
   try {
     const filming = { view, focus, size: options.size, frameMs: FRAME_MS[options.format], readingMs };

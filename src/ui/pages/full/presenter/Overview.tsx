@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { moveAmongButtons } from '../../../kit/arrow-keys.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
@@ -19,7 +20,7 @@ export function Overview() {
   };
   return (
     <Dialog title={TEXT.overview} closeLabel={TEXT.lessons.close} className={styles.overview} onClose={close}>
-      <ol>
+      <ol onKeyDown={moveAmongButtons}>
         {[...(lesson?.stops.entries() ?? [])].map(([place, { name }]) => (
           <li key={place}>
             <button

@@ -3,7 +3,7 @@ import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
 import { spaceAfter } from '../../../../words/writing.ts';
-import { inTurns, Prose } from '../../../kit/Prose.tsx';
+import { inTurns, Prose, withWholeNames } from '../../../kit/Prose.tsx';
 import { Named } from '../../../stage/Diagram.tsx';
 import styles from './stop.module.css';
 
@@ -45,13 +45,9 @@ export function awaitedOf({ voice, beat, isUnderWay }: SaidOfStep): SentenceProp
 const COLOURED =
   'cloud-controller-manager controller-manager apiserver etcd scheduler kubelet containerd kube-proxy'.split(' ');
 
-/** A name such as `kind-worker` stays on one line. */
-const unbroken = (words: string): ReactNode =>
-  inTurns(words.split(/(\w+-\w+)/), (name) => <span style={{ whiteSpace: 'nowrap' }}>{name}</span>);
-
 /** The name of a component is blue, as the component is in the picture while it acts. */
 function coloured(words: string): ReactNode {
   const names = COLOURED.map((component) => componentName(component));
   const pieces = words.split(new RegExp(`(?<!-)((?:${names.join('|')})s?)`, 'i'));
-  return inTurns(pieces, (name) => <span style={{ color: BRAND, whiteSpace: 'nowrap' }}>{name}</span>, unbroken);
+  return inTurns(pieces, (name) => <span style={{ color: BRAND, whiteSpace: 'nowrap' }}>{name}</span>, withWholeNames);
 }

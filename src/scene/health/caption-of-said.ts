@@ -1,0 +1,38 @@
+/** What a page says, as the caption of an exported picture. */
+import { say } from '../../words/index.ts';
+import { paragraphOf } from '../../words/writing.ts';
+import { type Caption, captionOfSituation } from '../kit/caption.ts';
+import { sentenceOf, waitText } from '../kit/sentence.ts';
+import { divided } from './answer-lead.ts';
+import { wordsOfVerdict } from './at-rest.ts';
+import type { AnswerLine, Said } from './what-is-said.ts';
+
+export function captionOfSaid(said: Said): Caption | undefined {
+  switch (said.voice) {
+    case 'step':
+    case 'coming':
+    case 'earlier':
+      return { lines: sentenceOf(said.beat).lines.map((line, i) => ({ ...line, isBold: i === 0 })) };
+    case 'wait':
+      return captionOfSituation({ lead: waitText(said.beat), rest: '' });
+    case 'written':
+    case 'picture':
+      return captionOfSituation(said.words);
+    case 'answer': {
+      const { lead, rest } = divided(said.lines);
+      return captionOfSituation({ lead: textOf(lead), rest: textOf(rest) });
+    }
+    case 'event':
+      return captionOfSituation({ lead: say(said.event.fact), rest: '' });
+    case 'finding':
+    case 'health':
+      return captionOfSituation(wordsOfVerdict(said));
+    // Its second line invites a click.
+    case 'calm':
+      return captionOfSituation({ lead: wordsOfVerdict(said).lead, rest: '' });
+    case 'none':
+      return undefined;
+  }
+}
+
+const textOf = (lines: readonly AnswerLine[]): string => paragraphOf(lines.map(({ text }) => text));
