@@ -38,6 +38,9 @@ test('the view that is shown is saved as SVG and PNG, and a recording can be can
   expect(await findings(page)).toEqual([]);
   const svg = String(await saved(page, say('export.svg')));
   expect(svg).toMatch(/<text [^>]*>kind-worker2<\/text>/);
+  // The caption is what the page says, also after the story has ended.
+  const headline = await page.locator('[data-sentence] > p:not([aria-live]) > :first-child').innerText();
+  expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(svg)?.[1]).toContain(headline.trim());
   expect(svg).toContain('@font-face');
   expect(svg).not.toMatch(/foreignObject|var\(/);
 

@@ -43,3 +43,11 @@ it('leaves the cluster and its future as they are', () => {
   for (const one of [cluster, unasked]) one.advance(60_000);
   expect(cluster.digest()).toBe(unasked.digest());
 });
+
+it.each(['node-power-off', 'kubelet-stop'])('one repair ends a %s that was made twice', (kind) => {
+  const cluster = createCluster();
+  const made = [1, 2].map(() => cluster.inject({ kind, target: 'kind-worker' }));
+  cluster.advance(60_000);
+  const [finding] = cluster.diagnose();
+  expect(finding?.repair?.acts).toEqual(made.map((active) => ({ act: 'heal', id: active?.id })));
+});
