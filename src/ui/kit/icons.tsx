@@ -62,6 +62,7 @@ const SHAPES = {
   toBottom: <path d="M3.5 2.5h9a1 1 0 0 1 1 1v9a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1v-9a1 1 0 0 1 1-1zM2.5 10h11" />,
   maximise: <path d="M9.8 2.5h3.7v3.7m0-3.7L9.3 6.7M6.2 13.5H2.5V9.8m0 3.7 4.2-4.2" />,
   restore: <path d="M13 6.7H9.3V3m0 3.7 4.2-4.2M3 9.3h3.7V13m0-3.7-4.2 4.2" />,
+  hourglass: <path d="M3.5 2h9m-9 12h9M4.8 2v2.5L8 8l-3.2 3.5V14m6.4-12v2.5L8 8l3.2 3.5V14" />,
 } satisfies Record<string, ReactNode>;
 
 export type IconName = keyof typeof SHAPES;

@@ -20,6 +20,9 @@ import type { View } from './view-state.ts';
 /** Below this height, the editor at the side and a pane below the map do not open together by themselves. */
 const LOW = '(max-height: 999px)';
 
+/** A lab's panel is as narrow as a phone, but has the map above its tools. */
+const isOnPhone = ({ ledBy }: View): boolean => ledBy !== 'frame' && matches(PHONE);
+
 const matches = (query: string): boolean => globalThis.matchMedia?.(query).matches === true;
 
 /** Shows a tool, or one side of Steps. */
@@ -36,12 +39,12 @@ export function showTool(session: Session, asked: Tool | StepsSide, takesKeyboar
     takesKeyboard,
   }));
   // Where there is room for one thing only, the tool takes the place of the details.
-  if (presenting || matches(PHONE)) session.view.setState({ sheet: 'dock' });
+  if (presenting || isOnPhone(session.view.getState())) session.view.setState({ sheet: 'dock' });
 }
 
 export function closeTool(session: Session, tool: Tool): void {
-  const { presenting } = session.view.getState();
-  if (presenting || matches(PHONE)) closeDock(session);
+  const view = session.view.getState();
+  if (view.presenting || isOnPhone(view)) closeDock(session);
   else arrange(session, (dock) => withoutTool(dock, tool));
 }
 
@@ -54,7 +57,7 @@ export function closeDock(session: Session): void {
 export function toggleDock(session: Session): void {
   const view = session.view.getState();
   const [first = 'terminal'] = view.dock.panes;
-  if (matches(PHONE) ? view.sheet === 'dock' : view.dock.isOpen) closeDock(session);
+  if (isOnPhone(view) ? view.sheet === 'dock' : view.dock.isOpen) closeDock(session);
   else showTool(session, first, false);
 }
 
@@ -63,8 +66,9 @@ export function restoreDock(session: Session): void {
   if (session.view.getState().dock.maximised) arrange(session, (dock) => ({ ...dock, maximised: undefined }));
 }
 
-export function isInSight({ dock, sheet }: View, tool: Tool): boolean {
-  return matches(PHONE) ? sheet === 'dock' && dock.latest === tool : isShown(dock, tool);
+export function isInSight(view: View, tool: Tool): boolean {
+  const { dock, sheet } = view;
+  return isOnPhone(view) ? sheet === 'dock' && dock.latest === tool : isShown(dock, tool);
 }
 
 /** Changes the dock for the reader. */

@@ -10,7 +10,7 @@ export function stepOut(session: Session): void {
   const { contextMenu, dialog, connecting, sheet, selection, address, dock } = view.getState();
   if (contextMenu !== null) view.setState({ contextMenu: null });
   else if (dialog !== null) view.setState({ dialog: null });
-  else if (dock.maximised !== undefined) restoreDock(session);
+  else if (dock.maximised !== undefined && !isInEditor()) restoreDock(session);
   else if (connecting !== null) view.setState({ connecting: null });
   else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
   else {
@@ -20,6 +20,9 @@ export function stepOut(session: Session): void {
     if (!hasDrawer(sheet) && (selection === null || isInSelection)) leaveView(session);
   }
 }
+
+/** In `vi`, Escape is pressed all the time. */
+const isInEditor = (): boolean => document.activeElement?.closest('[data-editing]') instanceof Element;
 
 const hasDrawer = (sheet: string | null): boolean =>
   sheet === 'health' || (sheet !== null && matchMedia(PHONE).matches);

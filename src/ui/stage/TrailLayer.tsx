@@ -36,5 +36,6 @@ export function TrailLayer({ scene }: { readonly scene: Scene }): ReactNode {
   );
 }
 
-/** A fault or its end has not travelled on any wire. */
-const isDoneToPart = ({ from, to }: Hop): boolean => componentOf(from) === 'user' && componentOf(to) !== 'kubectl';
+/** A fault or its end has not travelled on any wire, and neither has what stays in one place. */
+const isDoneToPart = ({ from, to }: Hop): boolean =>
+  from === to || (componentOf(from) === 'user' && componentOf(to) !== 'kubectl');

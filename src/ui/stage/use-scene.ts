@@ -42,7 +42,7 @@ export function useScene({ room: size }: Room, hasControls: boolean): Drawn {
   const [awaitedAnswers, setAwaitedAnswers] = useState<Answers>();
   const lens = useLens();
   const speed = usePlayback((now) => (now.playing && now.speed !== 'story' ? now.speed : undefined));
-  const hasPanel = useView(({ dock }) => dock.isOpen);
+  const hasPanel = useView(({ dock, ledBy }) => dock.isOpen && ledBy !== 'frame' && ledBy !== 'task');
   const focus = { ...storyFocus, lens, speed, isLive: true };
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these is a reason to draw soon.
   const version = useMemo(() => ({}), [storyFocus, awaitedAnswers, lens, speed, hasPanel]);

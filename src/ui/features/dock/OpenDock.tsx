@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { Button } from '../../kit/Button.tsx';
-import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
 import { chooseTool } from './choose.ts';
@@ -8,11 +7,11 @@ import styles from './Dock.module.css';
 import { TEXT } from './text.ts';
 import { ICONS } from './tools.ts';
 
-/** The way back to a dock that was closed. A phone has the tools in its menu. */
+/** The way back to a dock that was closed. */
 export function OpenDock(): ReactNode {
   const session = useSession();
   const isOpen = useView(({ dock }) => dock.isOpen);
-  if (useMedia(PHONE) || isOpen) return null;
+  if (isOpen) return null;
   return (
     <Button
       look="plain"

@@ -20,19 +20,32 @@ interface PaneProps {
 }
 
 /** A header, and a tool below it. */
-export function Pane({ tool, start, end, hasSlot, panelId }: PaneProps): ReactNode {
+export function Pane({ tool, panelId, ...header }: PaneProps): ReactNode {
+  return (
+    <section className={styles.region} aria-label={TEXT.tools[tool]} data-tool={tool}>
+      <PaneFrame {...header}>
+        <ToolBody tool={tool} panelId={panelId} />
+      </PaneFrame>
+    </section>
+  );
+}
+
+interface PaneFrameProps extends Pick<PaneProps, 'start' | 'end' | 'hasSlot'> {
+  readonly children: ReactNode;
+}
+
+/** The same for a page that decides by itself what is shown below the header. */
+export function PaneFrame({ start, end, hasSlot, children }: PaneFrameProps): ReactNode {
   const [slot, setSlot] = useState<HTMLElement | null>(null);
   return (
-    <section className={styles.pane} aria-label={TEXT.tools[tool]} data-tool={tool}>
+    <div className={styles.pane}>
       <div className={styles.header}>
         {start}
         <div ref={setSlot} className={styles.slot} />
         <div className={styles.controls}>{end}</div>
       </div>
-      <HeaderSlot value={hasSlot ? slot : undefined}>
-        <ToolBody tool={tool} panelId={panelId} />
-      </HeaderSlot>
-    </section>
+      <HeaderSlot value={hasSlot ? slot : undefined}>{children}</HeaderSlot>
+    </div>
   );
 }
 

@@ -13,16 +13,18 @@ const usualWidth = (): string => (innerWidth > 1440 ? '29vw' : '26rem');
 interface WorkbenchProps {
   /** It stands between the picture and the panes below. */
   readonly bar: ReactNode;
+  /** The height of the panes below until the reader drags them, if not the usual one. */
+  readonly height?: string;
   /** The picture. */
   readonly children: ReactNode;
 }
 
 /** Shares the room between a picture and the dock, so that neither covers the other. */
-export function Workbench({ bar, children }: WorkbenchProps): ReactNode {
+export function Workbench({ bar, height = usualHeight(), children }: WorkbenchProps): ReactNode {
   const isOpen = useView(({ dock }) => dock.isOpen);
   const isEditorBeside = useView(({ dock }) => dock.isEditorBeside);
   const maximised = useView(({ dock }) => dock.maximised);
-  const height = usePreferences(({ dockHeight }) => dockHeight);
+  const dragged = usePreferences(({ dockHeight }) => dockHeight);
   const width = usePreferences(({ editorWidth }) => editorWidth);
   // What a maximised pane hides keeps its size, and is as it was when the pane is restored.
   const part = (content: ReactNode, className: string | undefined): ReactNode => (
@@ -36,7 +38,7 @@ export function Workbench({ bar, children }: WorkbenchProps): ReactNode {
         edge="bottom"
         pane={isOpen && <Panes />}
         label={TEXT.height}
-        size={height || usualHeight()}
+        size={dragged || height}
         least="7.5rem"
         leastLeft="13rem"
         onResize={(dockHeight) => preferences.setState({ dockHeight })}

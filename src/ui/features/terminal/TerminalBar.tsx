@@ -1,7 +1,8 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, use, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
 import { Button } from '../../kit/Button.tsx';
+import { HeaderSlot, ToolHeader } from '../../kit/ToolHeader.tsx';
 import { TOUCH, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
@@ -17,15 +18,17 @@ const LOOK_EVERY_MS = 1_000;
 export function TerminalBar(): ReactNode {
   const session = useSession();
   const ids = useStore(terminalsStore(session), (state) => state.ids);
+  const isInHeader = use(HeaderSlot) !== undefined;
   const hasSeveral = ids.length > 1;
   // A touch screen has the plus among its keys.
   if (useMedia(TOUCH) && !hasSeveral) return null;
-  return (
-    <nav className={styles.bar} aria-label={TEXT.terminals} data-several={hasSeveral}>
+  const bar = (
+    <nav className={isInHeader ? styles.inHeader : styles.bar} aria-label={TEXT.terminals} data-several={hasSeveral}>
       {hasSeveral && ids.toSorted((one, other) => Number(one) - Number(other)).map((id) => <Tab key={id} id={id} />)}
       <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal(session)} />
     </nav>
   );
+  return isInHeader ? <ToolHeader>{bar}</ToolHeader> : bar;
 }
 
 /** A terminal that is not shown says what still runs in it. */

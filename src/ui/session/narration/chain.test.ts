@@ -5,7 +5,7 @@ import { keepCausesSecret } from '../diagnosis/store.ts';
 import { direct } from '../direction.ts';
 import type { Session } from '../session.ts';
 import { hearStory } from '../story.ts';
-import { chainStore, goBackToStep, recount, toggleChain } from './chain.ts';
+import { chainStore, goToStep, recount, toggleChain } from './chain.ts';
 
 const BEATS: readonly Beat[] = ['kubectl', 'scheduler', 'kubelet'].map((actor, i) => ({
   fact: { say: 'pods-gone', pods: 1 },
@@ -83,12 +83,11 @@ it('of steps that no story has told never moves the clock, and ends with them', 
   expect(state().isOffered).toBe(false);
   recount(session, BEATS.slice(0, 2));
   expect([state().isOffered, shown()]).toEqual([true, undefined]);
-  toggleChain(session);
-  goBackToStep(session, 1);
+  goToStep(session, 1);
   recount(session, BEATS);
-  expect([shown(), state().chain?.current]).toEqual([3, 1]);
-  goBackToStep(session, 1);
-  expect(state().chain?.current).toBeUndefined();
+  expect([state().recounted?.length, state().chosen]).toEqual([3, 1]);
+  goToStep(session, 1);
+  expect(state().chosen).toBeUndefined();
   recount(session, undefined);
   expect([state().isOffered, shown()]).toEqual([false, undefined]);
   for (const move of moves) expect(move).not.toHaveBeenCalled();

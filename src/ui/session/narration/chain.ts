@@ -1,4 +1,4 @@
-/** "How it happened": the steps of a story that has ended, numbered on the map. */
+/** "How it happened": the steps of a story that has ended. Steps lists them, and a lesson or the wall numbers them on the map. */
 import { createStore } from 'zustand/vanilla';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { showsStep } from '../../../model/shown-parts.ts';
@@ -18,6 +18,8 @@ export interface ChainState {
   readonly opened?: number;
   /** In a session that tells no stories: the steps that have followed the last action. */
   readonly recounted?: readonly Beat[];
+  /** The place of the one among them that the reader has chosen. */
+  readonly chosen?: number;
   /** What the map shows. */
   readonly chain?: Chain;
 }
@@ -34,61 +36,64 @@ export const chainStore = perSession(
   },
 );
 
-/** Offers steps that no story has told. Their chain never moves the clock, and closes when they are taken away. */
+/** Offers steps that no story has told. Choosing one never moves the clock. */
 export function recount(session: Session, recounted: readonly Beat[] | undefined): void {
-  chainStore(session).setState({ recounted });
+  chainStore(session).setState(({ chosen }) => ({ recounted, chosen: recounted && chosen }));
   update(session);
 }
 
+/** On the wall, which has no room for Steps, the map lists them. */
 export function toggleChain(session: Session): void {
   const isOpened = chainStore(session).getState().chain?.isOpened === true;
   if (!isOpened && !drawsMap(session.view.getState().address)) openView(session, FIRST_VIEW);
-  if (chainStore(session).getState().recounted)
-    chainStore(session).setState({ chain: isOpened ? undefined : { links: [], isOpened: true } });
-  else chainStore(session).setState({ opened: isOpened ? undefined : session.story.getState().story?.id });
+  chainStore(session).setState({ opened: isOpened ? undefined : session.story.getState().story?.id });
   update(session);
 }
 
-/** Stays at that step, with the chain still in sight. A lesson tells its stop again from there. */
-export function goBackToStep(session: Session, place: number): void {
+/** Stays at that step. A lesson tells its stop again from there. */
+export function goToStep(session: Session, place: number): void {
   const { stop } = session.direction.getState();
-  if (stop !== undefined) {
-    stop.goToStep?.(place);
-    return;
+  const { recounted, chosen } = chainStore(session).getState();
+  if (stop !== undefined) stop.goToStep?.(place);
+  else if (recounted) chainStore(session).setState({ chosen: chosen === place ? undefined : place });
+  else {
+    session.source.pause();
+    goToBeat(session, place);
   }
-  const { recounted, chain } = chainStore(session).getState();
-  if (recounted && chain) {
-    chainStore(session).setState({ chain: { ...chain, current: chain.current === place ? undefined : place } });
-    return;
-  }
-  chainStore(session).setState({ opened: session.story.getState().story?.id });
-  session.source.pause();
-  goToBeat(session, place);
+}
+
+/** The same from a number on the map, which stays in sight. */
+export function goBackToStep(session: Session, place: number): void {
+  if (session.direction.getState().stop === undefined)
+    chainStore(session).setState({ opened: session.story.getState().story?.id });
+  goToStep(session, place);
 }
 
 function update(session: Session): void {
   const store = chainStore(session);
   const before = store.getState();
-  const { isOffered, chain } = before.recounted ? recountedChain(before) : chainNow(session, before.opened);
+  const { isOffered, chain } = before.recounted
+    ? { isOffered: linksOf(before.recounted).length > 0, chain: undefined }
+    : chainNow(session, before.opened);
   // An equal chain must not have the map drawn again.
   if (isOffered !== before.isOffered || JSON.stringify(chain) !== JSON.stringify(before.chain))
     store.setState({ isOffered, chain });
 }
 
-function recountedChain({ recounted = [], chain }: ChainState): ChainState {
-  const links = linksOf(recounted);
-  if (links.length === 0) return { isOffered: false };
-  return { isOffered: true, chain: chain && { ...chain, links, leadsBack: true } };
+/** The steps name what has prepared an exercise, and why its pods fail. */
+export function isWithheld(session: Session): boolean {
+  const { story } = session.story.getState();
+  const { commandsFrom = 0, stop } = session.direction.getState();
+  const isSecret = diagnosisStore(session).getState().isSecret || session.view.getState().staging?.secrets?.answer;
+  return Boolean(isSecret || stop?.isChallenge) || (story !== undefined && story.since < commandsFrom);
 }
 
 function chainNow(session: Session, opened: number | undefined): ChainState {
   const state = session.story.getState();
   const { story, told } = state;
-  const { commandsFrom = 0, stop, only } = session.direction.getState();
-  const { address, staging, ledBy } = session.view.getState();
-  // The steps name what has prepared an exercise, and why its pods fail.
-  const isSecret = diagnosisStore(session).getState().isSecret || staging?.secrets?.answer || stop?.isChallenge;
-  if (story === undefined || told === undefined || isSecret || story.since < commandsFrom) return { isOffered: false };
+  const { stop, only } = session.direction.getState();
+  const { address, ledBy } = session.view.getState();
+  if (story === undefined || told === undefined || isWithheld(session)) return { isOffered: false };
   const hasEnded = told.isShown && !hasNextBeat(state);
   if (opened === story.id && stop === undefined) {
     const current = hasEnded && told.isOutdated ? undefined : told.beat;

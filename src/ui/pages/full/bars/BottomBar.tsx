@@ -3,6 +3,7 @@ import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { OpenDock } from '../../../features/dock/OpenDock.tsx';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { PHONE, useMedia } from '../../../kit/use-media.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useFollowed } from '../../../session/followed-request.ts';
 import { useMirror, useView } from '../../../session/selectors.ts';
@@ -32,6 +33,8 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
   const isFollowing = useFollowed() !== null;
   // Until the tasks are done, the sentence is only the name of their stop.
   const isWorking = useLesson(({ phase }) => phase === 'before');
+  // A phone has the tools in its menu.
+  const isPhone = useMedia(PHONE);
   const hasPanel = useView(({ sheet }) => sheet === 'dock' || (hasTasks && (isWorking || sheet === 'guide')));
   return (
     <section aria-label={TEXT.lowerBar}>
@@ -48,7 +51,7 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
           />
         </div>
         <div className={styles.onwards}>
-          <OpenDock />
+          {!isPhone && <OpenDock />}
           <HowItHappened />
           <Boundary isFloating>
             <NextThing hasLesson={hasLesson} />

@@ -1,37 +1,24 @@
-import { type KeyboardEvent, type ReactNode, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { Browser } from '../../../features/browser/Browser.tsx';
-import { perform } from '../../../features/diagram/perform.ts';
-import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
-import { Terminal } from '../../../features/terminal/Terminal.tsx';
-import { terminalsStore } from '../../../features/terminal/terminals.ts';
+import { followEngine } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { DeletionNotice } from '../../../kit/backup/BackupControls.tsx';
 import { BackupDialog } from '../../../kit/backup/BackupDialog.tsx';
 import { type Backup, download } from '../../../kit/backup/backup.ts';
 import { TEXT as BACKUP } from '../../../kit/backup/text.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
-import { Handle } from '../../../kit/Handle.tsx';
-import { Tabs } from '../../../kit/Tabs.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
-import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
-import { Diagram } from '../../../stage/Diagram.tsx';
 import type { LabSite } from '../api.ts';
+import { Bench } from './Bench.tsx';
 import { NameDialog, StartAgainDialog } from './Dialogs.tsx';
-import { Files } from './Files.tsx';
 import { openInOrrery } from './open-in-orrery.ts';
 import styles from './Panel.module.css';
 import { Question } from './Question.tsx';
-import { Sentence } from './Sentence.tsx';
-import { type LabTab, labStore } from './store.ts';
+import { labStore } from './store.ts';
 import { Tasks } from './Tasks.tsx';
 import { TEXT } from './text.ts';
-
-/** Below this height the terminal and the map take turns. */
-const IS_LOW = '(max-height: 599px)';
-const LEAST_HEIGHT = 120;
 
 interface PanelProps {
   readonly site: LabSite;
@@ -75,15 +62,10 @@ export function Panel({ site, backup, startAgain }: PanelProps): ReactNode {
 
 function Running({ site, backup, startAgain }: PanelProps): ReactNode {
   const session = useSession();
-  const lab = labStore(session);
-  const { tab: asked, turn, file, isWorthKeeping } = useStore(lab);
-  const isEditing = useStore(terminalsStore(session), ({ shown }) => shown?.editor !== undefined);
-  // What an editor would leave of the map is too little to read.
-  const takesTurns = useMedia(IS_LOW) || isEditing;
+  const isWorthKeeping = useStore(labStore(session), (lab) => lab.isWorthKeeping);
   const [isCopying, setCopying] = useState(false);
-  const [height, setHeight] = useState<number>();
-  const tab = asked === 'terminal' && !takesTurns ? 'map' : asked;
-  const ids: readonly LabTab[] = takesTurns ? ['terminal', 'map', 'files', 'browser'] : ['map', 'files', 'browser'];
+  // The blocks are run in the terminal, also while another tool is shown.
+  useEffect(() => followEngine(session), [session]);
   const actions = (
     <>
       <Button small look="plain" icon="leave" label={TEXT.open} onClick={() => openInOrrery(session, site.home)}>
@@ -96,65 +78,17 @@ function Running({ site, backup, startAgain }: PanelProps): ReactNode {
       <Button small look="plain" icon="close" label={TEXT.close} onClick={site.close} />
     </>
   );
-  const hasFile = tab === 'files' && file !== undefined && !takesTurns;
   return (
-    <div className={styles.parts} data-tab={takesTurns ? tab : undefined} data-has-file={hasFile}>
-      <div className={styles.upper}>
-        <Tabs
-          label={TEXT.title}
-          tabs={ids.map((id) => ({ id, label: TEXT.tabs[id] }))}
-          selected={tab}
-          onSelect={(id) => lab.setState({ tab: id, remark: undefined })}
-          extra={<div className={styles.actions}>{actions}</div>}
-        >
-          <Boundary resetKey={tab}>
-            {tab === 'map' && <MapWithSentence />}
-            {tab === 'files' && <Files />}
-            {tab === 'browser' && <Browser />}
-          </Boundary>
-        </Tabs>
-      </div>
+    <div className={styles.parts}>
+      <Bench actions={<div className={styles.actions}>{actions}</div>} />
       <Notices backup={backup} />
       {isCopying && <BackupDialog backup={backup} onClose={() => setCopying(false)} />}
       <Tasks />
       <Question site={site} />
-      <section className={styles.terminal} data-dark="" aria-label={TEXT.tabs.terminal} style={{ flexBasis: height }}>
-        {!takesTurns && (
-          <Handle
-            edge="top"
-            label={TEXT.terminalHeight}
-            size={height ?? Math.round(innerHeight * 0.4)}
-            least={LEAST_HEIGHT}
-            most={innerHeight - LEAST_HEIGHT}
-            onResize={setHeight}
-          />
-        )}
-        {isWorthKeeping && <DeletionNotice backup={backup} />}
-        <Boundary>
-          <Terminal takesFocus={false} turn={turn} />
-        </Boundary>
-      </section>
+      {isWorthKeeping && <DeletionNotice backup={backup} />}
       <Boundary isFloating>
         <Explanation />
       </Boundary>
-    </div>
-  );
-}
-
-function MapWithSentence(): ReactNode {
-  const session = useSession();
-  return (
-    <div className={styles.map}>
-      <div className={styles.picture}>
-        <Diagram
-          isEmbedded
-          hasWords={false}
-          hasBreadcrumb={useView(({ address }) => address !== 'map')}
-          perform={(action) => perform(session, action)}
-          renderFollowed={renderFollowed}
-        />
-      </div>
-      <Sentence />
     </div>
   );
 }

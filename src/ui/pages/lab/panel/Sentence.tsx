@@ -32,7 +32,7 @@ export function Sentence(): ReactNode {
     if (mirror.store.getState().ready && mirror.machineNames().length === 0) return 'none';
     return showsCreation ? creationStageOf(mirror) : undefined;
   });
-  const step = useStore(chainStore(useSession()), ({ chain, recounted }) => recounted?.[chain?.current ?? -1]);
+  const step = useStore(chainStore(useSession()), ({ chosen, recounted }) => recounted?.[chosen ?? -1]);
   useSteps();
   if (stage !== undefined)
     return (

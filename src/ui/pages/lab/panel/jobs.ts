@@ -1,4 +1,5 @@
 /** Works through what the reader has pressed, in order. */
+
 import type { Command } from '../../../../labs/commands.ts';
 import type { ExcerptOffer, Step } from '../../../../labs/offers.ts';
 import { withValues } from '../../../../labs/placeholder-values.ts';
@@ -12,6 +13,7 @@ import { nodeBehindLocalhost } from '../../../features/browser/browse.ts';
 import { lastCommandAt, lookAt } from '../../../features/terminal/run.ts';
 import { act, showTerminal, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
+import { showTool } from '../../../session/dock.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 import type { JobState } from '../api.ts';
@@ -107,12 +109,13 @@ export async function editExcerpt(session: Session, id: string, offer: ExcerptOf
   const desk = deskOf(session);
   const { editor, directory = LAPTOP_HOME } = await desk.look(desk.current());
   // The page has had the reader open it already, with `vi` or `kubectl edit`.
-  if (editor !== undefined) return lab.setState({ tab: 'terminal' });
+  if (editor !== undefined) return showTool(session, 'terminal');
   const name = offer.of?.replace(/.*\//, '') ?? '';
   const paths = (await desk.files()).filter((path) => path.endsWith(name)).slice(0, MOST_SEARCHED);
   const files = await Promise.all(paths.map(async (path) => [path, (await desk.read(path)) ?? ''] as const));
   const file = sourceOf(offer, new Map(files), directory.slice(LAPTOP_HOME.length + 1));
-  lab.setState({ tab: 'files', file, excerpt: { id, text: withValues(offer.text, valuesIn(lab.getState())) } });
+  showTool(session, 'editor');
+  lab.setState({ file, excerpt: { id, text: withValues(offer.text, valuesIn(lab.getState())) } });
 }
 
 export function enqueue(session: Session, job: Job): void {

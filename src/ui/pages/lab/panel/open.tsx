@@ -7,12 +7,14 @@ import { blanksToAsk } from '../../../../labs/reader-values.ts';
 import { readSavedLab } from '../../../../labs/saved-lab.ts';
 import { browse, ingressOf } from '../../../features/browser/browse.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
+import { openTerminal } from '../../../features/terminal/type-ahead.ts';
 import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { Backup } from '../../../kit/backup/backup.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
+import { showTool } from '../../../session/dock.ts';
 import { preferences, showTheme } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { followSight } from '../../../session/sight.ts';
@@ -45,8 +47,9 @@ export async function openLab(site: LabSite): Promise<void> {
   const lab = labStore(session);
   session.view.setState({ address: 'map', ledBy: 'frame', staging: stagingAt(undefined), keepsLayers: true });
   lab.setState({ page: site.page() });
+  showTool(session, 'terminal', false);
   terminalsStore(session).subscribe(({ shown }, before) => {
-    if (shown?.editor !== undefined && before.shown?.editor === undefined) lab.setState({ tab: 'terminal' });
+    if (shown?.editor !== undefined && before.shown?.editor === undefined) showTool(session, 'terminal', false);
   });
   const storage = new LabStorage(site.key);
   const stop = (stopped: LabState['stopped']): void => {
@@ -164,7 +167,7 @@ function panelOf(session: Session, site: LabSite): LabPanel {
   return {
     run(job, above = []) {
       leaveFile();
-      lab.setState({ tab: 'terminal' });
+      showTool(session, 'terminal', false);
       enqueue(session, { ...job, needs: neededBy(job.steps, above) });
     },
     asksFor: (command) => hasPlaceholder(command.text) && blanksToAsk(command, valuesIn(lab.getState())).length > 0,
@@ -175,13 +178,13 @@ function panelOf(session: Session, site: LabSite): LabPanel {
     },
     saveAs: (id, text) => lab.setState({ naming: { id, text } }),
     browse(address) {
-      lab.setState({ tab: 'browser' });
+      showTool(session, 'browser');
       void browse(session, address);
     },
     serves: (host) => ingressOf(session, host) !== undefined,
     turnPage: () => turnPage(session, site.page()),
     followTheme: () => followTheme(site),
     see: followSight(session),
-    focus: () => lab.setState(({ turn = 0 }) => ({ tab: 'terminal', turn: turn + 1 })),
+    focus: () => openTerminal(session),
   };
 }

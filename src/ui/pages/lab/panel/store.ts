@@ -6,13 +6,9 @@ import type { Session } from '../../../session/session.ts';
 import type { JobState } from '../api.ts';
 import type { Question } from './questions.ts';
 
-/** In a high panel the terminal is always shown, and has a tab only while an editor is open in it. */
-export type LabTab = 'terminal' | 'map' | 'files' | 'browser';
-
 export interface LabState {
   readonly settings: LabSettings;
   readonly page: string;
-  readonly tab: LabTab;
   /** Of blocks and tasks, by their ids. */
   readonly states: Readonly<Record<string, JobState>>;
   /** The first is under way, and has only the steps that are still to come. */
@@ -39,15 +35,12 @@ export interface LabState {
   readonly naming?: { readonly id: string; readonly text: string };
   /** The file that the Files tab has open. */
   readonly file?: string;
-  /** Counts how often the terminal was asked to take the keyboard. */
-  readonly turn?: number;
 }
 
 export const labStore = perSession(() =>
   createImmerStore<LabState>({
     settings: NO_SETTINGS,
     page: '',
-    tab: 'terminal',
     states: {},
     queue: [],
     notices: [],

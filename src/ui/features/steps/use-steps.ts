@@ -1,0 +1,33 @@
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Beat } from '../../../model/protocol/story.ts';
+import { useSession } from '../../session/context.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
+import { chainStore, isWithheld } from '../../session/narration/chain.ts';
+import { useView } from '../../session/selectors.ts';
+import { type Moment, momentsOf } from './moments.ts';
+
+export interface ToldSteps {
+  readonly moments: readonly Moment[];
+  /** The place of the step that the sentence is about. */
+  readonly current: number | undefined;
+}
+
+const NONE: readonly Beat[] = [];
+
+/** The steps of the present story that have been told. They stay when the reader goes back to one of them. */
+export function useSteps(): ToldSteps {
+  const session = useSession();
+  const { story, told, beat } = useStore(session.story);
+  const { recounted, chosen } = useStore(chainStore(session));
+  useStore(session.direction);
+  useStore(diagnosisStore(session), ({ isSecret }) => isSecret);
+  useView(({ staging }) => staging);
+  const now = { story: story?.id, count: (told?.beat ?? -1) + 1 };
+  const [furthest, setFurthest] = useState(now);
+  if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
+  const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
+  const count = recounted?.length ?? furthest.count;
+  const moments = useMemo(() => momentsOf(beats.slice(0, count)), [beats, count]);
+  return { moments, current: recounted ? chosen : beat && told?.beat };
+}
