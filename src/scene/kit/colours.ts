@@ -38,13 +38,18 @@ export const inkOf = (colour: Colour): Colour =>
   colour.includes('var(--app-') ? colour.replaceAll(/var\(--app-\w+/g, '$&-ink') : mix(colour, 60, ON_APP);
 
 /** A glyph on a tile of an app's colour. */
-export const deepOf = (colour: Colour): Colour => mix(colour, 22, ON_APP);
+export const deepOf = (colour: Colour): Colour => mix(inkOf(colour), 36, ON_APP);
 
 /** A bead or a pipe may also be red or blue, which are dark enough. */
 export const strongOf = (colour: Colour): Colour => (colour === BAD || colour === BRAND ? colour : inkOf(colour));
 
 /** A pipe to an app, or one that carries failing requests if the colour is red. */
-export const pipeOf = (colour: Colour): Colour => mix(strongOf(colour), 34, CANVAS);
+export function pipeOf(colour: Colour): Colour {
+  const thinned = mix(strongOf(colour), 38, CANVAS);
+  return strongOf(colour) === colour
+    ? thinned
+    : `light-dark(${mix(mix(colour, 84, inkOf(colour)), 72, CANVAS)}, ${thinned})`;
+}
 
 /** An app's colour for what belongs to an older revision. */
 export const pale = (colour: Colour): Colour => mix(colour, 22);

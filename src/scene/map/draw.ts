@@ -81,7 +81,7 @@ function addParts(map: MapDrawing, strip: ChainList | undefined): void {
   addPipes(map, calls);
   addPods(map);
   addOwnerLines(map);
-  addRules(map, ways);
+  addRules(map);
   if (contents.parts.has('capacity')) addCapacity(map);
   addAgents(map);
   if (layout.plane) addWires(map, layout.plane);

@@ -19,7 +19,7 @@ export const RECORD_PITCH = 40;
 export const TABLE_LINE = 33;
 /** The line of a Service, and its pipe. */
 export const BAR_PITCH = 36;
-export const PIPE = 16;
+export const PIPE = 9;
 export const METERS = 84;
 export const STEPPER = 92;
 export const SWITCH = 34;

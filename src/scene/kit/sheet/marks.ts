@@ -74,10 +74,10 @@ export function curve(from: Point, to: Point, direction: 'across' | 'down' = 'ac
   });
 }
 
-export function arrow(points: readonly Point[], colour: Colour, width = 3.5): Drawing {
+export function arrow(points: readonly Point[], colour: Colour, width = 3.5, head = 14): Drawing {
   const [from, tip] = points.slice(-2) as [Point, Point];
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
-  const barb = (turn: number): Point => shifted(tip, -14 * Math.cos(angle + turn), -14 * Math.sin(angle + turn));
+  const barb = (turn: number): Point => shifted(tip, -head * Math.cos(angle + turn), -head * Math.sin(angle + turn));
   const paint = { stroke: colour, strokeWidth: width };
   return [line(points, paint), line([barb(0.62), tip, barb(-0.62)], { ...paint, radius: 0 })];
 }

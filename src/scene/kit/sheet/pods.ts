@@ -21,7 +21,7 @@ import { textWidth } from '../drawing/measure.ts';
 import { centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { podLabel } from '../status.ts';
-import { TRAY, washed } from './colours.ts';
+import { faded, TRAY } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
 import { around, box, type Drawing, glyph, shifted } from './marks.ts';
 import { badge, cross, tick } from './shapes.ts';
@@ -39,6 +39,8 @@ export interface Tile {
   readonly word?: string;
   /** The icon stands above the word. */
   readonly keepsGlyph?: boolean;
+  /** Its hue stands for its version, so it keeps that while it fails. */
+  readonly keepsHue?: boolean;
 }
 
 export const TILE_STATES: Readonly<Record<PodLook, TileState>> = {
@@ -78,26 +80,27 @@ const GROUNDS: typeof INKS = { gone: TRAY, pending: SURFACE, failing: BAD_SURFAC
 const OUTLINES: typeof INKS = { gone: OUTLINE, failing: BAD };
 
 /** A flat tile, outlined in a darker shade of its own hue. Every state has the same rectangles, so that the stage can fill one up. */
-export function tileBody(at: Point, size: number, state: TileState, colour: Colour): Drawing {
+export function tileBody(at: Point, size: number, state: TileState, colour: Colour, keepsHue = false): Drawing {
   const area = around(at, size);
   const radius = size * 0.27;
-  const ground = GROUNDS[state] ?? washed(colour);
-  const filled = FILLED[state] ?? 0;
+  const ground = GROUNDS[state] ?? faded(colour, 24);
+  const filled = FILLED[state] ?? Number(keepsHue && state === 'failing');
   const stroke = OUTLINES[state] ?? inkOf(colour);
   const isDashed = state === 'pending' || state === 'starting';
   return [
     box(area, { radius, fill: filled > 0 ? colour : ground }),
     { type: 'rect', ...rect(area.x, area.y, size, size * (1 - filled)), radius, fill: ground, isSmooth: true },
-    box(area, { radius, stroke, strokeWidth: size < 40 ? 1.5 : 2, isDashed }),
+    box(area, { radius, stroke, strokeWidth: state === 'failing' ? 3 : size < 40 ? 1.5 : 2, isDashed }),
   ];
 }
 
-export function tile(at: Point, size: number, { state, colour, glyph: sign, word, keepsGlyph }: Tile): Drawing {
-  const ink = INKS[state] ?? deepOf(colour);
+export function tile(at: Point, size: number, look: Tile): Drawing {
+  const { state, colour, glyph: sign, word, keepsGlyph, keepsHue } = look;
+  const ink = (keepsHue && state === 'failing' ? undefined : INKS[state]) ?? deepOf(colour);
   const corner = shifted(at, size * 0.42, -size * 0.42);
   const badgeRadius = Math.min(14, Math.max(10, size * 0.18));
   return [
-    tileBody(at, size, state, colour),
+    tileBody(at, size, state, colour, keepsHue),
     word === undefined
       ? glyph(at, sign, size * 0.5, ink, size > 60 ? 1.7 : 2)
       : [
@@ -151,7 +154,7 @@ export function addPod(
 
 const COUNT = { height: 22, overhang: 5, sign: 14, padding: 4 };
 /** On a smaller tile, the count stands on the upper edge, above the icon. */
-const RAISED_COUNT = { tile: 48, height: 18, margin: 0.2 };
+const RAISED_COUNT = { tile: 96, height: 20, margin: 0.2 };
 
 /**
  * On the corner that the state's badge leaves free. It hardly sticks out, because pictures have words around their
@@ -162,7 +165,7 @@ export function restartCount(area: Rect, restarts: number, hasRoomAbove = false)
   const { overhang, sign, padding } = COUNT;
   const isRaised = hasRoomAbove && area.width < RAISED_COUNT.tile;
   const { height } = isRaised ? RAISED_COUNT : COUNT;
-  const top = area.y - (isRaised ? height - RAISED_COUNT.margin * area.height : overhang);
+  const top = area.y - (isRaised ? height - Math.min(RAISED_COUNT.margin * area.height, height / 2) : overhang);
   const words = String(restarts);
   const least = textWidth(words, { size: SMALL }) + 2 * padding;
   if (least > area.width + overhang) return [];

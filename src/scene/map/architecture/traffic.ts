@@ -15,7 +15,7 @@ import { firstNodeOf } from '../contents/failures.ts';
 import type { ShownRow } from '../contents/index.ts';
 import { modeOn, ruleOn } from '../contents/node-rules.ts';
 import { hasDrop } from '../drawing/pipes.ts';
-import { ruleLabel, rulePaint, targetsShape } from '../drawing/rules.ts';
+import { ruleLabel, rulePaint, targetsShape } from '../drawing/rule-shapes.ts';
 import { FAILING_PIPE } from '../drawing/shapes.ts';
 import { type MapSheet, noteText } from '../drawing/shared.ts';
 import { usersLabel, usersNotes } from '../drawing/users.ts';
@@ -123,7 +123,7 @@ function addRule(map: MapSheet, { name, rule: area, agents }: NodeLayout, { row,
   const drawing = [
     box(area, { radius: 14, ...(rulePaint(rule, proxy.mood === 'acts') ?? usual) }),
     text(shifted(centre(area), 0, -11), title, { width: area.width - 6, colour: isStale ? BAD : INK, isBold: isStale }),
-    targetsShape(shifted(centre(area), 0, 13), rule, row.colour, area.width).shape,
+    targetsShape(shifted(centre(area), 0, 13), rule, () => row.colour, area.width).shape,
   ];
   sheet.add(`rules/${name}`, drawing, { area, label: ruleLabel(sheet.state, rule, bar.service) });
 }

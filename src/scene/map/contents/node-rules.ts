@@ -90,13 +90,20 @@ function lastChangeOf(state: ClusterState, { metadata: { namespace = '', name } 
   return times.length > 0 ? Math.max(...times) : undefined;
 }
 
+const freshFrom = ({ state, focus }: Sheet): number => Math.max(state.now - FRESH_MS, secretsIn(focus).before ?? 0);
+
+/** Whether any of a node's rules has. Only then is it worth asking the engine which. */
+export const hasJustChanged = (sheet: Sheet, node: string): boolean =>
+  (viewOf(sheet.state.component(`machine@${node}`), 'machine')?.packetFilterAt ?? -Infinity) > freshFrom(sheet);
+
 /** `iptables` or `nftables`. */
 export const modeOn = (state: ClusterState, node: string): string =>
   viewOf(state.component(`kube-proxy@${node}`), 'kube-proxy')?.mode ?? '';
 
 export interface RuleLine {
-  /** From the longest to the shortest. */
-  readonly wordings: readonly string[];
+  /** An address with its share of the connections, or a remark. */
+  readonly words: string;
+  readonly share?: string;
   readonly state: Target['state'] | 'added' | 'removed' | 'remark' | 'refusal';
 }
 
@@ -122,14 +129,13 @@ export function spelledOut(
   if (!trees) return { title, lines: [] };
   // A node that has not heard of a change may know the port by another name.
   const tree = trees.find(({ entries }) => !port || entries.some(({ address }) => address.endsWith(`:${port.port}`)));
-  if (tree === undefined) return { title, lines: [{ wordings: [TEXT.rules.none], state: 'remark' }] };
+  if (tree === undefined) return { title, lines: [{ words: TEXT.rules.none, state: 'remark' }] };
   const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
   const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
   const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
-  const freshFrom = Math.max(sheet.state.now - FRESH_MS, secretsIn(sheet.focus).before ?? 0);
   const ipOf = ({ address }: { readonly address: string }): string => address.slice(0, address.lastIndexOf(':'));
   const now = endpoints.map(ipOf);
-  const then = (tree.changedAt ?? -Infinity) > freshFrom ? before.map(ipOf) : now;
+  const then = (tree.changedAt ?? -Infinity) > freshFrom(sheet) ? before.map(ipOf) : now;
   const stateOf = (ip: string): RuleLine['state'] => {
     if (!now.includes(ip)) return 'removed';
     const { state = 'right' } = targets.find((one) => one.ip === ip) ?? {};
@@ -142,15 +148,15 @@ export function spelledOut(
   const shown = fewOf(all, all.length > most || now.length === 0 ? most - 1 : most, (ip) => stateOf(ip) !== 'right');
   const lines = shown.map((ip): RuleLine => {
     // With the share that it had, the lines would add up to more than all requests.
-    if (!now.includes(ip)) return { wordings: [ip], state: 'removed' };
+    if (!now.includes(ip)) return { words: ip, state: 'removed' };
     const percent = 100 / now.length;
     const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
-    return { wordings: [`${share} → ${ip}`, `${share} ${ip}`, ip], state: stateOf(ip) };
+    return { words: ip, share, state: stateOf(ip) };
   });
   const more = now.filter((ip) => !shown.includes(ip)).length;
-  if (more > 0) lines.push({ wordings: [TEXT.rules.more(more)], state: 'remark' });
+  if (more > 0) lines.push({ words: TEXT.rules.more(more), state: 'remark' });
   const refusal = tree.entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP')?.jump;
-  if (now.length === 0) lines.push({ wordings: [refusal ?? SHARED.lists.noEndpoints], state: 'refusal' });
+  if (now.length === 0) lines.push({ words: refusal ?? SHARED.lists.noEndpoints, state: 'refusal' });
   return { title, lines };
 }
 

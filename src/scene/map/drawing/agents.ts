@@ -43,8 +43,9 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] 
   return agentRow(agents, layout.agents, area);
 }
 
+/** What lines lead to: their cards, or else their icons. */
 export const agentAreas = (map: MapDrawing, column: PlacedColumn): Map<string, Rect> =>
-  new Map(agentsOn(map, column).map(({ id, area }) => [id, area]));
+  new Map(agentsOn(map, column).map(({ id, area, head }) => [id, map.layout.agents.form === 'bare' ? head : area]));
 
 export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent: string, node: string): CardMode {
   if (isOff(state, node) || isBooting(state, node)) return 'dark';

@@ -5,17 +5,19 @@ import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isGood } from '../../../model/traffic/served.ts';
 import { listed } from '../../../words/lists.ts';
 import { BAD, GOOD, pipeOf, SOFT } from '../../kit/colours.ts';
-import { centre, type Point, point } from '../../kit/geometry.ts';
+import { bottom, centre, type Point, point } from '../../kit/geometry.ts';
 import { arrow, line } from '../../kit/sheet/marks.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { roomAround } from '../../kit/staging.ts';
 import { isOff } from '../contents/columns.ts';
 import { makesCall } from '../contents/order.ts';
 import type { Cell, Item } from '../layout/cells.ts';
-import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { isUppermost, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
+import { CARD } from '../layout/rules.ts';
 import { showsStatus } from '../parts.ts';
 import { TEXT } from '../text.ts';
-import { isDrawn } from './pipes.ts';
-import { FAILING_PIPE, hueIn } from './shapes.ts';
+import { fromSide, isDrawn } from './pipes.ts';
+import { arrowhead, hueIn } from './shapes.ts';
 import { type MapDrawing, noteText } from './shared.ts';
 
 /** The rest of a call's way from the height of its pod on, by the ids of the calling row, its column and the Service. */
@@ -38,14 +40,14 @@ export function addCalls(map: MapDrawing): CallTracks {
     // On a phone, a call has to pass behind the headings of the rows.
     const isCrossed = layout.side === 'none' && row.heading !== undefined && !roomAround(sheet.focus).isCompact;
     const isNext =
-      layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
+      layout.rows[layout.rows.indexOf(from) + 1] === row && isUppermost(row, bar) && row.remarks.length === 0;
     const isInFocus =
       from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || (isFailing && !isCrossed);
     const isInTheWay = from.isThin || (!isNext && (isCrossed || contents.calls.length > FEW_CALLS));
     if (isInTheWay && !isInFocus && !areAllWanted) continue;
-    const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
+    const hue = pipeOf(hueIn(row, row.colour));
     const isRed = isFailing && showsStatus(contents.parts);
-    const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);
+    const lane = isNext ? undefined : 5 + 5 * (bars.findIndex((one) => one.bar === bar) % 2);
     for (const cell of map.cells.get(from.id) ?? []) {
       const items = cell.items.filter(({ pods }) => makesCall(sheet, pods[0].pod, call));
       const running = items.filter(isRunning);
@@ -55,15 +57,14 @@ export function addCalls(map: MapDrawing): CallTracks {
       if (points === undefined) continue;
       const id = `${from.id} ${cell.column.id} ${service}`;
       tracks.set(id, points);
-      sheet.lines(
-        `call/${id}`,
-        line(points, {
-          stroke: isRed ? FAILING_PIPE : hue,
-          strokeWidth: from.isThin || lane || isRed || isIdle ? 6 : 10,
-          isDashed: isRed,
-          radius: 16,
-        }),
-      );
+      const width = isRed ? px(1.5) : px(2.5);
+      const tip = point(cell.column.ruleX, (bar.strip?.y ?? bar.y - (bar.isThin ? 0 : px(10))) - px(3));
+      // Only one that comes straight down has room for a head.
+      const hasHead = isNext && !isCrossed && (points.at(-2)?.y ?? tip.y) < tip.y - px(14);
+      sheet.lines(`call/${id}`, [
+        line(points, { stroke: isRed ? BAD : hue, strokeWidth: width, radius: 12 }),
+        hasHead && arrowhead(tip, isRed ? BAD : hueIn(row, row.colour)),
+      ]);
     }
   }
   if (areAllWanted) addDirectCalls(map);
@@ -103,20 +104,26 @@ const isRunning = ({ pods }: Item): boolean =>
 
 /** One that has to pass other rows runs in a lane at the node's left edge. */
 function trackOf(
-  { sheet }: MapDrawing,
+  map: MapDrawing,
   from: PlacedRow,
   { column, items }: Cell,
   bar: PlacedBar,
   lane: number | undefined,
 ): Point[] | undefined {
   const [first] = items;
-  if (first === undefined || column.nodes.every((node) => isOff(sheet.state, node))) return undefined;
+  if (first === undefined || column.nodes.every((node) => isOff(map.sheet.state, node))) return undefined;
   const y = centre(first.area).y + (from.isThin ? 0 : 0.2 * first.area.height);
   const start = point(
     Math.max(...items.filter(({ area }) => area.y === first.area.y).map(({ area }) => centre(area).x)),
     y,
   );
-  if (lane === undefined) return [start, point(column.ruleX, y), point(column.ruleX, bar.y)];
-  const x = column.area.x + lane;
-  return [start, point(x, y), point(x, bar.y), point(column.ruleX, bar.y)];
+  const x = lane === undefined ? column.ruleX : column.area.x + lane;
+  const end = lane === undefined ? [point(x, bar.y)] : fromSide(map, bar, x, column.ruleX);
+  const { form, cardWidth } = map.layout.rules;
+  const mayOpen = from.bars.some(({ service }) => service === map.contents.service);
+  const beside = column.area.x + CARD.margin + cardWidth + px(6);
+  if (form !== 'beside' || !mayOpen || from.isThin || beside > first.area.x) return [start, point(x, y), ...end];
+  // It goes around the place in which the caller's own rule opens.
+  const low = bottom(from.cells) - px(3);
+  return [start, point(beside, y), point(beside, low), point(x, low), ...end];
 }

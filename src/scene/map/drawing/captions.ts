@@ -6,14 +6,16 @@ import { bottom, centre, clamp, inset, point, type Rect, right } from '../../kit
 import { shifted } from '../../kit/sheet/marks.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
+import { FINE } from '../../kit/sheet/units.ts';
 import { includes } from '../../kit/staging.ts';
-import { type Note, titleOf } from '../contents/notes.ts';
-import { countOf, namesOf, type ShownPod } from '../contents/pod-looks.ts';
+import type { Note } from '../contents/notes.ts';
+import { countOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';
+import { nameOf, nameShape } from './pod-names.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
 
 const PITCH = LINE - 2;
@@ -148,9 +150,9 @@ export function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow)
 }
 
 /** Those that the spelled-out rule lists. A version never takes an address's place when another rule is opened. */
-function showsAddress({ contents }: MapDrawing, { services }: PlacedRow, { tag }: ShownPod): boolean {
+function showsAddress({ contents, layout }: MapDrawing, { services }: PlacedRow, { tag }: ShownPod): boolean {
   if (contents.parts.has('addresses')) return true;
-  return contents.parts.has('rules') && services.some((one) => one === contents.service || tag !== undefined);
+  return layout.rules.form !== 'dots' && services.some((one) => one === contents.service || tag !== undefined);
 }
 
 interface Wording {
@@ -159,7 +161,7 @@ interface Wording {
 }
 
 function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { state, withKind }: Wording): void {
-  const { sheet, contents } = map;
+  const { sheet } = map;
   const {
     id,
     pods: [pod],
@@ -167,13 +169,11 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
     isCount,
   } = item;
   const isBeside = room.x >= right(area);
-  const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words) <= room.width;
-  const names = row.isThin && row.type !== 'bare-pods' ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
-  const own = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
-  const name = own !== undefined && withKind ? `Pod ${own}` : own;
+  const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words, false, FINE) <= room.width;
+  const name = isCount ? undefined : nameOf(map, row, pod, room.width, withKind);
   const address = showsAddress(map, row, pod) && !isCount ? pod.pod.status?.podIP : undefined;
   const version = fitsOnTile(pod.tag, area.width) ? undefined : pod.tag;
-  const detail = [address && version && `${address} · ${version}`, address, version].find(fits);
+  const detail = [address && version && `${address} · ${version}`, address, version, name?.rest].find(fits);
   const second = state ?? (detail === undefined ? undefined : { words: detail, colour: pod.isFailing ? BAD : SOFT });
   const style = { size: SMALL, isBold: true };
   const isTooLong = state !== undefined && widthOf(state.short ?? state.words, true) > room.width;
@@ -191,11 +191,13 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   const above = hasUpper && lower ? PITCH / 2 : 0;
   const at = isBeside ? point(room.x, centre(room).y - above) : point(centre(room).x, room.y + 12);
   const align = isBeside ? 'start' : 'middle';
-  const colour = row.stepsBack || row.isThin ? SOFT : INK;
+  const colour = row.stepsBack || pod.tile.state === 'gone' ? SOFT : INK;
   const drawing = [
-    showsName && text(at, name, { width: room.width, align, isName: true, colour }),
+    showsName && nameShape(at, name, { width: room.width, align, colour }),
     upper && noteText(at, upper, room.width, align),
-    lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
+    lower?.colour === SOFT && lower.words === detail
+      ? text(shifted(at, 0, hasUpper ? PITCH : 0), detail, { width: room.width, size: FINE, colour: SOFT, align })
+      : lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
   ];
   const mayTravel = pod.pod.status?.phase === 'Pending';
   sheet.add(`word/${id}`, drawing, { glides: true, ...(mayTravel && { waitsFor: id }) });

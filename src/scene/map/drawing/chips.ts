@@ -15,6 +15,7 @@ import type { Contents, ShownRow } from '../contents/index.ts';
 import { MARGIN } from '../layout/members.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
+import { BESIDE_PIPE } from '../layout/top.ts';
 import { GAP, type Placed, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
@@ -33,12 +34,16 @@ export function addChips(map: MapDrawing): void {
     addChip(map, ids.has(id) ? `${id}#${place}` : id, chip, isPlain);
     ids.add(id);
   };
-  for (const chip of layout.top.entrances) add(chip, 'way', false);
+  for (const chip of layout.top.entrances) add(chip, 'way', isBesidePipe(map, chip));
   for (const row of layout.rows)
     for (const chip of row.chips)
       add(aboveWall(map, row, chip), row.id, layout.side === 'plane' || row.table !== undefined);
   for (const chip of addShelf(map)) add(chip, 'shelf');
 }
+
+/** A node port is a caption. */
+const isBesidePipe = ({ layout }: MapDrawing, { area }: Placed<Chip>): boolean =>
+  !layout.top.street && area.x === layout.top.exit.x + BESIDE_PIPE;
 
 /** A policy that has the line above its row to itself stands above its wall. */
 function aboveWall(map: MapDrawing, row: PlacedRow, chip: Placed<Chip>): Placed<Chip> {

@@ -1,29 +1,33 @@
 /** A Service is a pipe through all nodes, with its sign on it and a drop to each ready endpoint. */
 
 import { countEndpoints } from '../../../model/traffic/requests.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, mix, ON_APP, pipeOf, SOFT } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, pipeOf, SOFT } from '../../kit/colours.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Colour } from '../../kit/scene.ts';
-import { around, box, line, ornament } from '../../kit/sheet/marks.ts';
+import { around, box, line } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { isStarting } from '../../kit/trouble.ts';
 import { type Bar, hasRules, missedLabels, serviceLabel } from '../contents/bars.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Item } from '../layout/cells.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
+import { CARD } from '../layout/rules.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { columnForSign, hasTabs } from './row-controls.ts';
-import { FAILING_PIPE, hueIn } from './shapes.ts';
+import { arrowhead, FAILING_PIPE, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
 
 /** Half the width of the widest rule on a node of this width. */
-export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 46 : 36);
+export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 44 : 35);
 
-const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? 7 : PIPE);
+const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? PIPE - 3 : PIPE);
+/** The radius with which a drop leaves its pipe. */
+const BEND = px(12);
 
 export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Point[]>): void {
   for (const row of map.layout.rows)
@@ -68,17 +72,24 @@ export const hasDrop = (bar: Bar, { pods }: Item): boolean =>
 /** It reaches all its drops and rules, and the places in `passes`. */
 function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readonly Point[], isSigned: boolean): void {
   const { sheet, contents, layout } = map;
-  const colour = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
+  const hue = hueIn(row, row.colour);
   const items = (map.cells.get(row.id) ?? []).flatMap((cell) => cell.items).filter((item) => hasDrop(bar, item));
   const width = pipeWidth(bar);
   const isEntered = contents.way?.services.includes(bar.key) === true;
-  const rules = hasRuleDots(map, bar) ? [layout.annex ?? [], layout.columns].flat().map(({ ruleX }) => ruleX) : [];
-  const stops = [
-    ...items.map((item) => dropX(row, bar, item)),
-    ...rules,
-    ...(isEntered ? layout.top.landings.map(({ x }) => x) : []),
-    ...passes.map(({ x }) => x),
-  ];
+  const withRules = [layout.annex ?? [], layout.columns].flat().filter(({ node }) => node && !isOff(sheet.state, node));
+  const landings = isEntered ? layout.top.landings.map(({ x }) => x) : [];
+  const others = [...(hasRuleDots(map, bar) ? withRules.map(({ ruleX }) => ruleX) : []), ...passes.map(({ x }) => x)];
+  const sources = landings.length > 0 ? landings : others;
+  const bendOf = (item: Item): number => {
+    const x = dropX(row, bar, item);
+    // Requests reach a drop from the left, unless all of them come from its right.
+    const distance = sources.length > 0 ? x - Math.min(...sources) : 0;
+    return Math.sign(distance) * Math.min(BEND, Math.abs(distance), item.area.y - bar.y);
+  };
+  // A card above the pipe reaches it with a thin line of its own.
+  const isReached = bar.strip !== undefined && layout.rules.hasCards && landings.length > 0;
+  const passed = isReached ? passes.map(({ x }) => x) : others;
+  const stops = [...items.map((item) => dropX(row, bar, item) - bendOf(item)), ...landings, ...passed];
   if (stops.length === 0) return;
   const from = Math.min(...stops) - width / 2;
   const area = rect(from, bar.y - width / 2, Math.max(...stops) + width / 2 - from, width);
@@ -98,10 +109,10 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
     });
   const leadsNowhere = contents.parts.has('causes') && bar.ready.size === 0 && contents.failures.has(bar.key);
   const body = hasRules(bar.service)
-    ? box(area, { radius: width / 2, fill: leadsNowhere ? FAILING_PIPE : colour, isSmooth: true })
-    : line(level, { stroke: colour, strokeWidth: width / 2, isDashed: true });
+    ? box(area, { radius: width / 2, fill: leadsNowhere ? FAILING_PIPE : pipeOf(hue), isSmooth: true })
+    : line(level, { stroke: pipeOf(hue), strokeWidth: width / 2, isDashed: true });
   sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
-  for (const item of items) addDrop(map, row, bar, item, colour);
+  for (const item of items) addDrop(map, row, bar, item, bendOf(item));
   const isDeadEnd = isEntered && items.length === 0 && !isSigned && (contents.users?.served?.percent ?? 100) < 100;
   if (isDeadEnd) sheet.add(`lost/${bar.id}`, cross(point(layout.top.landings[0]?.x ?? area.x, bar.y), 17));
 }
@@ -109,29 +120,37 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
 export const hasRuleDots = ({ layout }: MapDrawing, bar: PlacedBar): boolean =>
   layout.hasRuleDots && !bar.isThin && hasRules(bar.service);
 
-function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, colour: Colour): void {
+/** The rules of one row are cards that say what they are, in nodes that are wide enough. */
+export function hasCard({ layout, contents }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
+  const { form, hasCards, row: id } = layout.rules;
+  if (!hasCards || id !== row.id) return false;
+  if (form === 'above') return bar.strip !== undefined;
+  return row.bars.length === 1 && (contents.parts.has('rules') || contents.parts.has('kube-proxy'));
+}
+
+/** The end of a way that comes down at `laneX`, and passes the node's rule at `ruleX` before it joins the pipe. */
+export function fromSide({ layout }: MapDrawing, { y, strip }: PlacedBar, laneX: number, ruleX: number): Point[] {
+  if (!strip || !layout.rules.hasCards) return [point(laneX, y), point(ruleX, y)];
+  return [point(laneX, strip.y + CARD.head / 2), point(ruleX, strip.y + CARD.head / 2), point(ruleX, y)];
+}
+
+/** It leaves the pipe in the direction in which requests flow, which `bend` has as its sign, and points at its pod. */
+function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, bend: number): void {
   const { sheet } = map;
-  const width = clamp(item.area.height / (2.6 + row.bars.length), 4, pipeWidth(bar) + (bar.isThin ? 1 : 0));
+  const width = clamp(item.area.height / (2.6 + row.bars.length), 4, pipeWidth(bar));
   const x = dropX(row, bar, item);
-  const area = rect(x - width / 2, bar.y - Math.min(width, pipeWidth(bar)) / 2, width, 0);
-  const whole = { ...area, height: centre(item.area).y - area.y };
   const isFailing = item.pods.some((pod) => pod.isFailing || (pod.tone === BAD && isOff(sheet.state, pod.node)));
-  const tip = bar.y + PIPE / 2 + Math.min(8, (item.area.y - bar.y - PIPE / 2) / 2);
-  const hasArrow = width > 11 && item.area.y - bar.y > 24 && row.bars.length === 1;
+  const hue = isFailing ? BAD : hueIn(row, row.colour);
   const wall = blockingWallOf(map, item);
-  const reached = wall ? { ...area, height: Math.max(width, wall.y - area.y) } : whole;
+  const end = point(x, Math.max(bar.y + width, (wall ?? centre(item.area)).y));
+  const points = [...(bend === 0 ? [] : [point(x - bend, bar.y)]), point(x, bar.y), end];
+  const tip = point(x, item.area.y - px(4));
+  const hasArrow = item.area.y - bar.y > px(26) && row.bars.length === 1 && wall === undefined;
   const drawing = [
-    box(reached, { radius: width / 2, fill: isFailing ? FAILING_PIPE : colour, isSmooth: true }),
-    hasArrow &&
-      wall === undefined &&
-      ornament(
-        line([point(x - 4, tip - 3), point(x, tip + 2), point(x + 4, tip - 3)], {
-          radius: 0,
-          stroke: mix(ON_APP, 55, 'transparent'),
-          strokeWidth: 1.8,
-        }),
-      ),
+    line(points, { stroke: pipeOf(hue), strokeWidth: width, radius: BEND }),
+    hasArrow && arrowhead(tip, hue),
   ];
+  const whole = rect(x - width / 2, bar.y - width / 2, width, centre(item.area).y - bar.y + width / 2);
   const isListed = item.pods.some(({ key }) => bar.ready.has(key));
   const id = `${isListed ? 'drop' : 'stray'}/${item.id}${bar === row.bars[0] ? '' : `#${bar.key}`}`;
   sheet.add(id, drawing, { area: whole, layer: 'card', glides: true, aliases: [`endpoints/${bar.key}`] });
@@ -150,10 +169,14 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect
     const x = second ? (right(first.area) + second.area.x) / 2 : alone;
     return { room: strip, x, align: 0.5 };
   }
-  const reach = ruleReach(first.area.width) + 4;
-  const end = second ? second.ruleX - reach : right(strip);
-  const room = { ...strip, x: first.ruleX + reach, width: end - first.ruleX - reach };
-  return { room, x: end - (room.width > 300 ? 14 : 0), align: 1 };
+  // It lies across the gap between two nodes as far as their rules allow, because it belongs to neither.
+  const isClear = bar.strip !== undefined && layout.rules.hasCards;
+  const reach = (isClear ? PIPE : ruleReach(first.area.width)) + 4;
+  const mayBeCard = !isClear && (layout.rules.form === 'beside' || hasCard(map, row, bar));
+  const start = mayBeCard ? first.area.x + CARD.margin + layout.rules.cardWidth + 6 : first.ruleX + reach;
+  const next = second && (mayBeCard ? second.area.x + CARD.margin - 4 : second.ruleX - reach);
+  const room = { ...strip, x: start, width: (next ?? right(strip)) - start };
+  return { room, x: second ? (right(first.area) + second.area.x) / 2 : right(room), align: 0.5 };
 }
 
 type SignForm = readonly [before: string, name: string, after?: string];
@@ -168,7 +191,9 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const isEmpty = ready === 0 && !service.spec.externalName && !isStarting(sheet, row.apps[0]);
   const emptiness = all === 0 ? SHARED.lists.noEndpoints : TEXT.service.noneReady;
   const trouble = hasCauses ? (contents.failures.get(key) ?? (isEmpty ? emptiness : undefined)) : undefined;
-  const address = contents.parts.has('rules') && service === contents.service ? service.spec.clusterIP : undefined;
+  // In free play, the address waits until the reader asks about the Service.
+  const isAskedAbout = roomAround(sheet.focus).isSteady ? isSelected(sheet, key) : service === contents.service;
+  const address = contents.parts.has('rules') && isAskedAbout ? service.spec.clusterIP : undefined;
   const kind = service.spec.clusterIP === 'None' ? SHARED.lists.headless : undefined;
   const detail = trouble ?? (service.spec.externalName && `→ ${service.spec.externalName}`) ?? kind ?? address;
   const { room, x, align } = signRoom(map, row, bar);
@@ -179,17 +204,13 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   ];
   const widthIn = ([before, own, after]: SignForm): number =>
     widthOf(before) + widthOf(own, true) + (after ? widthOf(after) + GAP : 0) + 26;
-  // The API server's record says that it is a Service, so its address need not cover the first node's drops.
-  const drops = map.cells.get(row.id)?.find(({ column }) => column === layout.columns[0])?.items ?? [];
-  const clear = right(room) - Math.max(room.x, ...drops.map((item) => dropX(row, bar, item) + PIPE / 2));
-  if (detail !== undefined && detail === address && layout.side === 'plane' && widthIn(forms[0] as SignForm) > clear)
-    forms.unshift(['', name, detail]);
   const form = forms.find((one) => widthIn(one) <= room.width) ?? (['', name] as const);
   const width = Math.min(room.width, widthIn(form));
   const area = { ...room, x: clamp(x - align * width, room.x, right(room) - width), width };
   const isNamed = layout.side !== 'plane' && contents.roles.concerns(key);
   const { y } = centre(area);
-  const ink = trouble ? BAD : ON_APP;
+  const ink = trouble ? BAD : INK;
+  const quiet = trouble ? BAD : SOFT;
   const [before, , after] = form;
   const start = area.x + Math.min(13, (width - widthOf(name, true)) / 2 > 4 ? 13 : 5);
   const style = { size: SMALL, align: 'start', colour: ink, isName: true } as const;
@@ -198,16 +219,16 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
     box(area, {
       radius: 15,
       ...(trouble
-        ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2 }
-        : { fill: mix(hueIn(row, row.colour), 68, '#ffffff') }),
+        ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: px(1.5) }
+        : { fill: mix(hueIn(row, row.colour), 22), stroke: pipeOf(hueIn(row, row.colour)), strokeWidth: px(1.5) }),
     }),
-    text(point(start, y), before.trim(), { ...style, width }),
+    text(point(start, y), before.trim(), { ...style, width, colour: quiet }),
     text(point(start + widthOf(before), y), name, {
       ...style,
       width: width - 2 * (start - area.x) - widthOf(before) + 2,
       isBold: true,
     }),
-    after !== undefined && text(point(right(area) - 13, y), after, { ...style, width, align: 'end' }),
+    after !== undefined && text(point(right(area) - 13, y), after, { ...style, width, colour: quiet, align: 'end' }),
   ];
   const spoken = hasCauses ? serviceLabel(state, service, contents.failures) : `Service ${name}`;
   const label = id === key ? spoken : TEXT.service.continued(spoken);

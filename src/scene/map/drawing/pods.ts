@@ -41,10 +41,10 @@ const volumesOf = (sheet: Sheet, { parts }: Contents, row: PlacedRow): LocalVolu
 export function placePods(sheet: Sheet, contents: Contents, layout: Layout): Pick<MapDrawing, 'cells' | 'places'> {
   const cells = new Map<string, Cell[]>();
   const places = new Map<string, PodPlace>();
-  const isIndented = layout.hasRuleDots || contents.calls.length > 0;
+  const hasCalls = contents.calls.length > 0;
   for (const row of layout.rows.filter(({ folded }) => folded === undefined)) {
     const reserved = volumesOf(sheet, contents, row).length > 0 ? DISK + 6 : 0;
-    const own = cellsOf(sheet, row, layout, { isIndented, reserved });
+    const own = cellsOf(sheet, row, layout, { hasCalls, reserved });
     cells.set(row.id, own);
     for (const { column, items } of own)
       for (const item of items) for (const { key } of item.pods) places.set(key, { item, row, column });
@@ -106,7 +106,7 @@ function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: b
   const size = area.width;
   if (size < LEAST.icon) return tileBody(at, size, look.state, look.colour);
   const word = fitsOnTile(tag, size) ? tag : undefined;
-  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 64 }) as Drawing[];
+  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 80, keepsHue: tag !== undefined }) as Drawing[];
   // The ring of a wait takes the place of the tile's own badge.
   return isWaiting || size < LEAST.badge ? marks.slice(0, 2) : marks;
 }

@@ -1,104 +1,143 @@
-/** Each node's rule for each Service has a dot for each pod that it leads to. One of them is spelled out. */
+/**
+ * Each node has its rules inside it, with a dot for each pod that they lead to. They are spelled out where the users
+ * enter, while they change and when they are stale, as far as there is room.
+ */
 
 import { isReady } from '../../../model/api/conditions.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { listed } from '../../../words/lists.ts';
 import { ageText } from '../../kit/api-time.ts';
 import { type App, selects } from '../../kit/apps.ts';
-import {
-  ACTING_SURFACE,
-  BAD,
-  BAD_SURFACE,
-  BRAND,
-  FAINT,
-  INK,
-  OUTLINE,
-  SOFT,
-  SURFACE,
-  WARN,
-} from '../../kit/colours.ts';
-import {
-  bottom,
-  centre,
-  clamp,
-  distanceTo,
-  inset,
-  overlaps,
-  type Point,
-  pathOf,
-  point,
-  pointAt,
-  type Rect,
-  rect,
-  right,
-} from '../../kit/geometry.ts';
-import type { Action, Colour, Paint } from '../../kit/scene.ts';
-import { SHADOW } from '../../kit/sheet/colours.ts';
-import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { around, boundsOf, box, type Drawing, glyph, line, ornament, shifted } from '../../kit/sheet/marks.ts';
-import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { BAD, INK, inkOf, OUTLINE, pipeOf, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { bottom, centre, clamp, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Action, Colour } from '../../kit/scene.ts';
+import { card } from '../../kit/sheet/component-card.ts';
+import { around, box, type Drawing, line } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
+import { FINE, px } from '../../kit/sheet/units.ts';
 import { isStarting } from '../../kit/trouble.ts';
 import { shortNodeName } from '../contents/node-names.ts';
-import { modeOn, type NodeRule, type RuleLine, ruleOn, spelledOut, type Target } from '../contents/node-rules.ts';
+import { hasJustChanged, modeOn, type NodeRule, ruleOn, type SpelledRule, spelledOut } from '../contents/node-rules.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
-import { fitting, LINE, PIPE, TARGET, widthOf } from '../measures.ts';
-import { SHARED, TEXT } from '../text.ts';
+import { CARD, cardHeight, linesIn } from '../layout/rules.ts';
+import { fitting, PIPE, TARGET, widthOf } from '../measures.ts';
+import { TEXT } from '../text.ts';
 import { agentMode } from './agents.ts';
-import { hasRuleDots, ruleReach } from './pipes.ts';
-import { endpointDot, hueIn } from './shapes.ts';
+import { thingsIn } from './free-room.ts';
+import { hasCard, hasRuleDots, ruleReach } from './pipes.ts';
+import { ruleLabel, ruleLine, ruleLineWidth, rulePaint, targetsShape, worstOf } from './rule-shapes.ts';
+import { hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing } from './shared.ts';
-import type { WayIn } from './way.ts';
 
-const DOT_PITCH = 17;
-const HEIGHT = 30;
-const LEAST_WIDTH = 38;
-const JUNCTION = 22;
-const MOST_SPOKEN = 6;
-const LEAST_FOR_MODE = 90;
-/** From a rule's middle to its name, which leaves room for an outline around the rule. */
-const BELOW_RING = 33;
-const DOTS = {
-  wrong: { fill: BAD, stroke: BAD },
-  leaving: { fill: WARN, stroke: WARN },
-  removed: { fill: SURFACE, stroke: OUTLINE },
-};
+const PILL = px(20);
+const JUNCTION = px(14);
+/** Below an opened rule, a call has to find its way to the next one. */
+const BELOW_CARD = px(10);
+const BETWEEN_COLUMNS = px(12);
 
-export function addRules(map: MapDrawing, ways: readonly WayIn[]): void {
+/** One node's rule for one Service. */
+interface Placed {
+  readonly row: PlacedRow;
+  readonly bar: PlacedBar;
+  readonly column: PlacedColumn;
+  readonly rule: NodeRule;
+}
+
+interface Opened extends SpelledRule {
+  readonly area: Rect;
+  /** The lines stand in so many columns. */
+  readonly across: number;
+  /** That it is stale takes a line of its own, if there is one to spare. */
+  readonly hasAgeLine: boolean;
+}
+
+export function addRules(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
-  const columns = [layout.annex ?? [], layout.columns].flat();
-  const opened = layout.top.rule && openedRule(map, columns);
   for (const row of layout.rows)
-    for (const bar of row.bars.filter((one) => hasRuleDots(map, one)))
-      for (const column of columns) {
+    for (const bar of row.bars.filter((one) => hasRuleDots(map, one))) {
+      const all = [layout.annex ?? [], layout.columns].flat().flatMap((column): Placed[] => {
         const rule = column.node === undefined ? undefined : ruleOn(sheet.state, column.node, bar.service);
-        const isOpen = bar.service === contents.service && column === opened?.column;
-        if (rule) addDots(map, row, bar, column, rule, isOpen);
+        return rule ? [{ row, bar, column, rule }] : [];
+      });
+      const isInFocus = bar.service === contents.service;
+      const first = isInFocus || bar.strip ? firstToOpen(map, all) : undefined;
+      for (const one of all) {
+        const hasNews = one.rule.staleSince !== undefined || (isInFocus && hasJustChanged(sheet, one.rule.node));
+        const opened = one === first || hasNews ? opening(map, one, one === first) : undefined;
+        addRule(map, one, opened);
+        if (opened) addLines(map, one, opened, one === first && isInFocus);
       }
-  if (opened && layout.top.rule) addCard(map, opened.rule, opened.column, layout.top.rule, ways);
+    }
 }
 
 /** That of the selected node, or one that is out of date, or else that of the node at which the users enter or run. */
-function openedRule(
-  { sheet, contents }: MapDrawing,
-  columns: readonly PlacedColumn[],
-): { rule: NodeRule; column: PlacedColumn } | undefined {
-  const { service, way, users } = contents;
+function firstToOpen({ sheet, contents, layout }: MapDrawing, all: readonly Placed[]): Placed | undefined {
+  const { way, users } = contents;
   const from = users?.spec.from ?? '';
   const origin = sheet.state.object<Pod>(from)?.spec.nodeName ?? from;
-  const rules = columns.flatMap((column) => {
-    const rule = service && column.node !== undefined && ruleOn(sheet.state, column.node, service);
-    return rule ? { rule, column } : [];
-  });
+  const inNodes = all.filter(({ column }) => column !== layout.annex);
   return (
-    rules.find(({ rule }) => isSelected(sheet, `Node//${rule.node}`)) ??
-    rules.find(({ rule }) => rule.staleSince !== undefined) ??
-    rules.find(({ rule }) => way?.nodes.includes(rule.node) && !way.isBalanced) ??
-    rules.find(({ rule }) => rule.node === origin) ??
-    rules.at(-1)
+    inNodes.find(({ rule }) => isSelected(sheet, `Node//${rule.node}`)) ??
+    inNodes.find(({ rule }) => rule.staleSince !== undefined) ??
+    inNodes.find(({ rule }) => way?.nodes.includes(rule.node) && !way.isBalanced) ??
+    inNodes.find(({ rule }) => rule.node === origin) ??
+    inNodes.at(-1)
   );
+}
+
+/** The card while it is closed. */
+export function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area }: PlacedColumn): Rect {
+  const { cardWidth, hasCards } = layout.rules;
+  const { grid } = layout;
+  // In a narrow node, it reaches into the strips of the neighbours.
+  const x = hasCards ? area.x + CARD.margin : clamp(area.x + 4, grid.x, right(grid) - cardWidth - 4);
+  return rect(x, strip?.y ?? y - CARD.head / 2, cardWidth, CARD.head);
+}
+
+/** The most that a card may take, if it may open. */
+function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isFirst: boolean): Rect | undefined {
+  const { form, hasCards } = map.layout.rules;
+  const closed = cardOf(map, bar, column);
+  if (column === map.layout.annex) return undefined;
+  if (bar.strip) {
+    const width = hasCards ? column.area.width - 2 * CARD.margin : closed.width;
+    return hasCards || isFirst ? { ...closed, width, height: bar.strip.height } : undefined;
+  }
+  if (form !== 'beside' || row.bars.some(({ y }) => y > bar.y)) return undefined;
+  const below = rect(closed.x, bottom(closed), closed.width + 4, bottom(row.cells) - bottom(closed));
+  const isLast = row === map.layout.rows.at(-1);
+  const end = Math.min(bottom(below) - (isLast ? 0 : BELOW_CARD), ...thingsIn(map.sheet, below).map(({ y }) => y - 4));
+  // That of the first row may also rise, where the API server's name leaves room in the nodes.
+  const top = row === map.layout.rows[0] ? Math.min(closed.y, map.layout.grid.y + px(8)) : closed.y;
+  const above = { ...closed, y: top, height: bottom(closed) - top };
+  const y = [above, closed].find((area) => thingsIn(map.sheet, area).length === 0)?.y;
+  return y === undefined ? undefined : { ...closed, y, height: end - y };
+}
+
+function opening(map: MapDrawing, placed: Placed, isFirst: boolean): Opened | undefined {
+  const { sheet, contents } = map;
+  const { rule, bar } = placed;
+  const room = roomToOpen(map, placed, isFirst);
+  const down = room ? linesIn(room.height) : 0;
+  const count = rule.targets?.length ?? 0;
+  if (room === undefined || down < clamp(count, 1, 3)) return undefined;
+  const isStale = rule.staleSince !== undefined;
+  const hasAgeLine = isStale && down > Math.max(1, count);
+  const spelled = (across: number): Opened => {
+    const { title, lines } = spelledOut(sheet, rule, bar.service, contents.users, across * down - Number(hasAgeLine));
+    const needed = across * (Math.max(0, ...lines.map(ruleLineWidth)) + BETWEEN_COLUMNS) - BETWEEN_COLUMNS;
+    const width = Math.max(map.layout.rules.cardWidth, needed + 2 * CARD.padding);
+    const height = cardHeight(Math.ceil(lines.length / across) + Number(hasAgeLine));
+    const y = Math.min(cardOf(map, bar, placed.column).y, bottom(room) - height);
+    return { title, lines, across, hasAgeLine, area: { x: room.x, y, width, height } };
+  };
+  const wide = count > down ? spelled(2) : undefined;
+  const { area, ...rest } = wide && wide.area.width <= room.width ? wide : spelled(1);
+  const hasNews = isStale || rest.lines.some(({ state }) => state === 'added' || state === 'removed');
+  if (rest.lines.length === 0 || !(isFirst || hasNews)) return undefined;
+  return { ...rest, area: { ...area, width: Math.min(area.width, room.width) } };
 }
 
 const showing = ({ node }: NodeRule, key: string): Action => ({
@@ -111,192 +150,126 @@ const showing = ({ node }: NodeRule, key: string): Action => ({
 const isExplained = ({ sheet, contents: { parts } }: MapDrawing, node: string): boolean =>
   parts.has('rules') || parts.has('kube-proxy') || isSelected(sheet, `Node//${node}`);
 
-function addDots(
-  map: MapDrawing,
-  row: PlacedRow,
-  bar: PlacedBar,
-  column: PlacedColumn,
-  rule: NodeRule,
-  isOpen: boolean,
-): void {
-  const { sheet, contents } = map;
-  const { node, targets, staleSince } = rule;
-  const isInFocus = bar.service === contents.service;
-  const isStale = staleSince !== undefined;
-  const isWritten = isInFocus && agentMode(map, 'kube-proxy', node) === 'acting';
-  const count = targets?.length ?? 0;
-  const at = point(column.ruleX, bar.y);
-  const { shape, width } = targetsShape(at, rule, hueIn(row, row.colour), 2 * ruleReach(column.area.width));
-  const area = around(at, width, HEIGHT);
-  const usual = {
-    fill: SURFACE,
-    stroke: isOpen ? INK : row.stepsBack ? FAINT : SOFT,
-    strokeWidth: isOpen ? 2.5 : 1.5,
-    isDashed: targets === undefined,
-  };
-  const paint = rulePaint(rule, isWritten) ?? usual;
-  const isJunction = !isExplained(map, node) && count > 0 && !isStale && worstOf(rule) === 'right';
-  const drawing = isJunction
-    ? box(around(at, JUNCTION), {
-        radius: JUNCTION / 2,
-        isSmooth: true,
-        ...usual,
-        stroke: hueIn(row, row.colour),
-        strokeWidth: 4,
-      })
-    : [box(area, { radius: 15, isSmooth: true, ...paint }), shape];
-  // The rule that is spelled out says so there.
-  if (isExplained(map, node) && !isOpen) addMode(map, row, bar, column);
-  const label = ruleLabel(sheet.state, rule, bar.service);
-  const id = isInFocus && bar.id === bar.key ? `rules/${node}` : `rules/${node}/${bar.id}`;
-  // Its area has one size, so that it stays in its place when a dot comes or goes.
-  const whole = around(at, Math.max(area.width, 2 * ruleReach(column.area.width)), TARGET);
-  sheet.add(id, drawing, { area: whole, glides: true, label, tooltip: label, action: showing(rule, bar.key) });
-}
+const isWritten = (map: MapDrawing, { bar, rule }: Placed): boolean =>
+  bar.service === map.contents.service && agentMode(map, 'kube-proxy', rule.node) === 'acting';
 
-const worstOf = ({ targets = [] }: NodeRule): Target['state'] =>
-  (['wrong', 'leaving'] as const).find((state) => targets.some((one) => one.state === state)) ?? 'right';
-
-/** A dot for each pod that a rule leads to, or else their number, and the width of a box around that. */
-export function targetsShape(
-  at: Point,
-  rule: NodeRule,
-  colour: Colour,
-  room: number,
-): { shape: Drawing; width: number } {
-  const { targets } = rule;
-  if (!targets?.length) return { shape: targets && glyph(at, GLYPHS.ban, 18, SOFT), width: LEAST_WIDTH };
-  const count = targets.length;
-  const dot = (x: number, state: Target['state']): Drawing =>
-    endpointDot(point(x, at.y), state === 'right' ? { fill: colour } : DOTS[state]);
-  if (count * DOT_PITCH + 18 <= room) {
-    const shape = targets.map(({ state }, i) => dot(at.x + (i - (count - 1) / 2) * DOT_PITCH, state));
-    return { shape, width: Math.max(LEAST_WIDTH, count * DOT_PITCH + 18) };
-  }
-  const many = count < 100 ? `×${count}` : String(count);
-  const width = widthOf(many) + 34;
-  const x = at.x - width / 2;
-  return {
-    shape: [dot(x + 15, worstOf(rule)), text(point(x + 25, at.y), many, { width: width - 25, align: 'start' })],
-    width,
+/** A dot has the colour of its pod, which tells versions apart. */
+function dotColours(row: PlacedRow): (ip: string) => Colour {
+  const isUniform = row.apps.every(({ revisions }) => revisions.length === 0) && row.apps.length < 2;
+  return (ip) => {
+    const own = isUniform ? row.shown[0] : row.shown.find(({ pod }) => pod.status?.podIP === ip);
+    return hueIn(row, own?.tile.colour ?? row.colour);
   };
 }
 
-/** Undefined for a rule that is neither out of date nor being written. */
-export function rulePaint({ staleSince }: NodeRule, isWritten: boolean): Paint | undefined {
-  if (staleSince !== undefined) return { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 3 };
-  return isWritten ? { fill: ACTING_SURFACE, stroke: BRAND, strokeWidth: 3.5 } : undefined;
-}
-
-export function ruleLabel(state: ClusterState, { node, targets, staleSince }: NodeRule, service: Service): string {
-  const count = targets?.length ?? 0;
-  const ips = (targets ?? []).slice(0, MOST_SPOKEN).map(({ ip }) => ip);
-  if (count > MOST_SPOKEN) ips.push(TEXT.rules.more(count - MOST_SPOKEN));
-  const lines = targets === undefined ? TEXT.rules.none : ips.join(', ') || SHARED.lists.noEndpoints;
-  const spoken = TEXT.rules.label(modeOn(state, node) || 'kube-proxy', node, service.metadata.name, lines);
-  return staleSince === undefined ? spoken : `${spoken}; ${TEXT.rules.stale(ageText(state.now, staleSince))}`;
-}
-
-/** Each node's first rule says what it is, where that has room beside the pods. */
-function addMode({ sheet, layout, cells }: MapDrawing, row: PlacedRow, bar: PlacedBar, column: PlacedColumn): void {
-  const mode = modeOn(sheet.state, column.node ?? '');
-  const isFirst = row === layout.rows.find(({ bars }) => bars.length > 0) && bar === row.bars.at(-1);
-  if (!mode || !isFirst || row.cells.height < LEAST_FOR_MODE) return;
-  const at = point(Math.max(column.ruleX, column.area.x + 6 + widthOf(mode) / 2), bar.y + BELOW_RING);
-  const words = text(at, mode, { width: widthOf(mode), colour: SOFT, isName: true });
-  const items = cells.get(row.id)?.find((cell) => cell.column === column)?.items ?? [];
-  // A pod's drop comes down to it from the pipe.
-  const taken = items.map(({ area }) => rect(centre(area).x - PIPE / 2, bar.y, PIPE, area.y - bar.y));
-  const letters = inset(boundsOf(words), 0, 4);
-  if (![...taken, ...items.map(({ area }) => area)].some((area) => overlaps(area, letters)))
-    sheet.add(`mode/${column.id}`, words, { glides: true });
-}
-
-function addCard(map: MapDrawing, rule: NodeRule, column: PlacedColumn, room: Rect, ways: readonly WayIn[]): void {
+function addRule(map: MapDrawing, placed: Placed, opened: Opened | undefined): void {
   const { sheet, contents, layout } = map;
-  const { service, users } = contents;
-  if (service === undefined) return;
-  const { node, staleSince } = rule;
-  const isStale = staleSince !== undefined;
-  const most = Math.floor((room.height - 16) / LINE) - 1 - Number(isStale);
-  const { title, lines } = spelledOut(sheet, rule, service, users, most);
-  const count = Math.max(1, lines.length) + Number(isStale);
-  const height = (count + 1) * LINE + 18;
-  const area = { ...room, y: bottom(room) - height, height };
-  const width = area.width - 26;
-  const lineAt = (i: number) => point(area.x + 14, area.y + 20 + i * LINE + (i > 0 ? 3 : 0));
-  const mode = modeOn(sheet.state, node) || TEXT.rules.title;
-  const row = layout.rows.find(({ services }) => services.includes(service));
-  const bar = row?.bars.find((one) => one.service === service);
-  const isFirst = bar !== undefined && bar === layout.rows[0]?.bars[0] && hasRuleDots(map, bar);
-  // A line to a lower row would cross the others, and one to the node would point at another Service.
-  const bars = layout.rows.flatMap((one) => one.bars);
-  const isNearest = bar === bars[0] && bar === (bars.find((one) => hasRuleDots(map, one)) ?? bar);
-  const leader = isNearest ? leaderOf(area, column, isFirst ? bar : undefined) : [];
-  const hasLeader = leader.length > 0 && !crosses(leader, ways);
-  const host = shortNodeName(sheet.state, node);
-  // Where no line leads to its rule, it has to say which Service it is about.
-  const name = isFirst && hasLeader && title === service.metadata.name ? host : `${host} · ${title}`;
-  const stale = isStale && fitting(width, [TEXT.rules.stale(ageText(sheet.state.now, staleSince)), TEXT.row.old], true);
-  const refusal = !isStale && row && awaitsEndpoints(map, row, service) ? WARN : BAD;
-  const drawing = [
-    ornament(box({ ...area, y: area.y + 4 }, { fill: SHADOW })),
-    box(area, { fill: SURFACE, stroke: isStale ? BAD : OUTLINE, strokeWidth: isStale ? 2.5 : 1.4 }),
-    named(lineAt(0), TEXT.rules.on(mode), name, { width, size: SMALL, align: 'start' }),
-    lines.map((one, i) => ruleLine(lineAt(i + 1), one, width, row?.colour ?? BRAND, refusal)),
-    stale !== false && text(lineAt(count), stale, { width, align: 'start', isBold: true, colour: BAD, isName: true }),
+  const { row, bar, column, rule } = placed;
+  const isCard = (hasCard(map, row, bar) && column !== layout.annex) || (opened !== undefined && !bar.strip);
+  const label = ruleLabel(sheet.state, rule, bar.service);
+  const id =
+    bar.service === contents.service && bar.id === bar.key ? `rules/${rule.node}` : `rules/${rule.node}/${bar.id}`;
+  const options = { glides: true, label, tooltip: label, action: showing(rule, bar.key) };
+  const area = opened?.area ?? cardOf(map, bar, column);
+  if (bar.strip && (isCard || opened)) {
+    const pipe = sheet.boxes.find((one) => one.id === `pipe/${bar.id}`);
+    const x = pipe ? clamp(column.ruleX, pipe.x + PIPE / 2, right(pipe) - PIPE / 2) : column.ruleX;
+    const stem = [
+      point(column.ruleX, centre(area).y),
+      point(column.ruleX, bar.y),
+      ...(x === column.ruleX ? [] : [point(x, bar.y)]),
+    ];
+    sheet.lines(
+      `stem/${id}`,
+      line(stem, { stroke: pipeOf(hueIn(row, row.colour)), strokeWidth: px(2), radius: px(12) }),
+    );
+  }
+  if (isCard) {
+    const handle = rect(0, 0, area.width, CARD.head);
+    sheet.add(id, cardShape(map, placed, area, opened), { ...options, area, handle });
+    return;
+  }
+  // Its area has one size, so that it stays in its place when a dot comes or goes.
+  const whole = around(point(column.ruleX, bar.y), 2 * ruleReach(column.area.width), TARGET);
+  sheet.add(id, pillShape(map, placed, whole), { ...options, area: whole });
+  if (opened) sheet.add(`head/${id}`, cardShape(map, placed, area, opened), { area, glides: true });
+}
+
+function pillShape(map: MapDrawing, placed: Placed, room: Rect): Drawing {
+  const { row, rule } = placed;
+  const at = centre(room);
+  const edge = { fill: SURFACE, stroke: inkOf(hueIn(row, row.colour)), strokeWidth: px(1), isSmooth: true };
+  const isRight = Boolean(rule.targets?.length) && rule.staleSince === undefined && worstOf(rule) === 'right';
+  if (isRight && !isExplained(map, rule.node)) return box(around(at, JUNCTION), { ...edge, strokeWidth: px(2) });
+  const { shape, width } = targetsShape(at, rule, dotColours(row), room.width);
+  const isRefusing = rule.targets?.length === 0 && map.contents.failures.has(placed.bar.key);
+  const usual = { stroke: isRefusing ? BAD : OUTLINE, isDashed: rule.targets === undefined };
+  const paint = rulePaint(rule, isWritten(map, placed)) ?? usual;
+  return [box(around(at, width, PILL), { radius: PILL / 2, ...edge, ...paint }), shape];
+}
+
+/** Its ground, and its first line: what it is, and then its dots or its port. */
+function cardShape(map: MapDrawing, placed: Placed, area: Rect, opened: Opened | undefined): Drawing {
+  const { state } = map.sheet;
+  const { row, bar, rule } = placed;
+  const head = inset({ ...area, height: CARD.head }, CARD.padding, 0);
+  const { y } = centre(head);
+  const isStale = rule.staleSince !== undefined;
+  const mode = modeOn(state, rule.node) || TEXT.rules.title;
+  const saysAge = isStale && opened !== undefined && !opened.hasAgeLine;
+  const title = saysAge ? ageOf(map, rule, head.width) : mode;
+  const rest = head.width - widthOf(title, true) - px(4);
+  const { width } = targetsShape(head, rule, dotColours(row), rest + 16);
+  const port = opened?.title.slice(bar.service.metadata.name.length) ?? '';
+  const usual = rule.targets === undefined ? 'absent' : isWritten(map, placed) ? 'acting' : 'idle';
+  return [
+    isStale ? box(area, { radius: px(10), ...rulePaint(rule, false) }) : card(area, usual),
+    text(point(head.x, y), title, {
+      width: head.width,
+      align: 'start',
+      isBold: true,
+      isName: true,
+      colour: isStale ? BAD : INK,
+    }),
+    opened
+      ? !saysAge &&
+        text(point(right(head), y), port, { width: rest, size: FINE, colour: SOFT, align: 'end', isName: true })
+      : width - 16 <= rest &&
+        targetsShape(point(right(head) + 10 - width / 2, y), rule, dotColours(row), rest + 16).shape,
   ];
-  const current = lines.filter(({ state }) => state !== 'removed').map(({ wordings }) => wordings[0]);
-  sheet.add('rule-card', drawing, {
-    area,
-    aliases: [`rules/${node}`],
-    label: TEXT.rules.spelled(host, title, listed(current)),
-    action: showing(rule, keyIn(service)),
+}
+
+const ageOf = ({ sheet }: MapDrawing, { staleSince = 0 }: NodeRule, width: number): string =>
+  fitting(width, [TEXT.rules.stale(ageText(sheet.state.now, staleSince)), TEXT.oldRules, TEXT.row.old], true);
+
+function addLines(map: MapDrawing, { row, bar, rule }: Placed, opened: Opened, isMain: boolean): void {
+  const { sheet } = map;
+  const { title, lines, across, hasAgeLine } = opened;
+  const area = { ...opened.area, y: opened.area.y + CARD.head, height: opened.area.height - CARD.head };
+  const down = Math.ceil(lines.length / across);
+  const inner = inset(area, CARD.padding, 0);
+  const width = (inner.width + BETWEEN_COLUMNS) / across - BETWEEN_COLUMNS;
+  const lineAt = (i: number, place = 0): Rect =>
+    rect(inner.x + place * (width + BETWEEN_COLUMNS), area.y - 2 + i * CARD.line, width, CARD.line);
+  const refusal = rule.staleSince === undefined && awaitsEndpoints(map, row, bar.service) ? WARN : BAD;
+  const age = { width: inner.width, size: FINE, align: 'start', colour: BAD, isName: true } as const;
+  const drawing = [
+    lines.map((one, i) => ruleLine(lineAt(i % down, Math.floor(i / down)), one, refusal)),
+    hasAgeLine && text(point(inner.x, centre(lineAt(down)).y), ageOf(map, rule, inner.width + px(14)), age),
+  ];
+  const current = lines.flatMap(({ words, share, state }) =>
+    state === 'removed' ? [] : share ? `${share} → ${words}` : words,
+  );
+  sheet.add(isMain ? 'rule-card' : `rule-card/${rule.node}/${bar.id}`, drawing, {
+    area: { ...area, height: Math.max(TARGET, area.height) },
+    glides: true,
+    label: TEXT.rules.spelled(shortNodeName(sheet.state, rule.node), title, listed(current)),
+    action: showing(rule, bar.key),
   });
-  if (hasLeader) sheet.lines('rule-card/line', line(leader, { stroke: SOFT, strokeWidth: 1.5, radius: 10 }));
-}
-
-/** From the card to a node's rule on this pipe, or else to the node. */
-function leaderOf(card: Rect, { ruleX, area }: PlacedColumn, bar: PlacedBar | undefined): Point[] {
-  const side = Math.sign(centre(card).x - ruleX) || 1;
-  const end = point(ruleX + side * 22, bar ? bar.y - HEIGHT / 2 : area.y + 6);
-  const start = point(clamp(end.x, card.x + 24, right(card) - 24), bottom(card));
-  return [start, point(start.x, area.y - 5), point(end.x, area.y - 5), end];
-}
-
-function crosses(points: readonly Point[], ways: readonly WayIn[]): boolean {
-  const path = pathOf(points);
-  const steps = Math.ceil(path.length / (PIPE / 2));
-  const places = Array.from({ length: steps + 1 }, (_, i) => pointAt(path, i / steps));
-  return ways.some((way) => places.some((at) => distanceTo(way.points, at) < PIPE / 2));
 }
 
 /** Its pods are starting, or are ready and about to be in the rules, and no request has failed meanwhile. */
 function awaitsEndpoints({ sheet, contents }: MapDrawing, { apps }: PlacedRow, service: Service): boolean {
   const isComing = (app: App): boolean => selects(service, app) && (isStarting(sheet, app) || app.sample.some(isReady));
   return !contents.failures.has(keyIn(service)) && apps.some(isComing);
-}
-
-function ruleLine(
-  at: { x: number; y: number },
-  { wordings, state }: RuleLine,
-  width: number,
-  colour: Colour,
-  refusal: Colour,
-): Drawing {
-  const hasDot = state !== 'remark' && state !== 'refusal';
-  const start = shifted(at, hasDot ? 20 : 0);
-  const room = width - (hasDot ? 20 : 0);
-  const inks = { right: INK, leaving: WARN, wrong: BAD, added: BRAND, removed: FAINT, remark: SOFT, refusal };
-  const words = text(start, fitting(room, wordings), {
-    width: room,
-    colour: inks[state],
-    align: 'start',
-    isName: true,
-  });
-  return [
-    hasDot && endpointDot(shifted(at, 6), state === 'right' || state === 'added' ? { fill: colour } : DOTS[state]),
-    state === 'removed' && box(rect(start.x, at.y - 1, boundsOf(words).width, 1.6), { radius: 0, fill: FAINT }),
-    words,
-  ];
 }

@@ -1,11 +1,12 @@
 /** The map's own shapes. Apps have hues, blue means that Kubernetes acts now, amber waits, and red is wrong. */
 
-import { BAD, BRAND, inkOf, mix, ON_BRAND, OUTLINE, pipeOf, SURFACE } from '../../kit/colours.ts';
+import { BAD, BRAND, inkOf, mix, ON_BRAND, OUTLINE, pipeOf, SURFACE, strongOf } from '../../kit/colours.ts';
 import { type Point, point } from '../../kit/geometry.ts';
 import type { Colour, Paint } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR } from '../../kit/sheet/colours.ts';
-import { type Drawing, disc, line } from '../../kit/sheet/marks.ts';
+import { type Drawing, disc, line, ornament, shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { px } from '../../kit/sheet/units.ts';
 
 export const AMBER = '#f0a92b';
 
@@ -14,6 +15,12 @@ export const hueIn = ({ stepsBack }: { readonly stepsBack: boolean }, colour: Co
   stepsBack ? mix(colour, 55, 'light-dark(#ffffff, #5a6575)') : colour;
 
 export const FAILING_PIPE = pipeOf(BAD);
+
+/** It points down, in the direction of the requests to an app of this colour. */
+export function arrowhead(tip: Point, colour: Colour): Drawing {
+  const barbs = [shifted(tip, -px(4.5), -px(4.5)), tip, shifted(tip, px(4.5), -px(4.5))];
+  return ornament(line(barbs, { radius: 0, stroke: strongOf(colour), strokeWidth: px(1.75) }));
+}
 
 /** A ring fills in so many steps, so that it is not drawn again at every frame. */
 const RING_STEPS = 24;

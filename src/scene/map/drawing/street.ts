@@ -10,7 +10,7 @@ import { pill } from '../../kit/sheet/shapes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { addBrowser, addPage, type Shopfront, verdict } from '../../kit/sheet/shopfront.ts';
 import { street } from '../../kit/sheet/street.ts';
-import { BODY, HUGE, SMALL, type TextOptions, TITLE } from '../../kit/sheet/type.ts';
+import { BODY, HUGE, SMALL, type TextOptions } from '../../kit/sheet/type.ts';
 import { includes } from '../../kit/staging.ts';
 import { SHOP_WIDTH, STREET, WIDE_STREET } from '../layout/top.ts';
 import { TEXT } from '../text.ts';
@@ -28,11 +28,7 @@ interface Arrangement {
 export function addStreet(map: MapDrawing, area: Rect, front: Shopfront | undefined, options: BoxOptions): void {
   const { sheet, layout } = map;
   const hasShop = includes(sheet.focus, 'shop');
-  const { shop, people, scale, words, style, hasScenery } = arranged(
-    area,
-    layout.top.exit.x,
-    layout.top.rule !== undefined,
-  );
+  const { shop, people, scale, words, style, hasScenery } = arranged(area, layout.top.exit.x);
   const isEndless = sheet.choice('street') === 'endless' || hasShop;
   const said = front && verdict(words, front, style);
   if (hasScenery && includes(sheet.focus, 'ornament'))
@@ -46,8 +42,8 @@ export function addStreet(map: MapDrawing, area: Rect, front: Shopfront | undefi
     addVoice(sheet, shifted(people, 0, -36 * scale), front);
 }
 
-/** `middle` is that of the shop. A rule that is spelled out takes the place of the words at its left. */
-function arranged(area: Rect, middle: number, hasRule: boolean): Arrangement {
+/** `middle` is that of the shop. */
+function arranged(area: Rect, middle: number): Arrangement {
   const isWide = area.width >= WIDE_STREET && area.height > STREET.low;
   const height = Math.min(area.height - 10, isWide ? 164 : 144);
   const own = isWide ? SHOP_WIDTH : 262;
@@ -71,7 +67,7 @@ function arranged(area: Rect, middle: number, hasRule: boolean): Arrangement {
       words: point(x, shop.y + 108),
       style: { width, size: BODY },
     };
-  const scale = clamp(width / 230, 0.9, hasRule && !isTall ? 1.1 : 1.4);
+  const scale = clamp(width / 230, 0.9, 1.4);
   const people = point(x - 12, bottom(shop) - 33 * scale);
   const scene = { shop, people, scale, hasScenery: true };
   if (isTall)
@@ -80,7 +76,6 @@ function arranged(area: Rect, middle: number, hasRule: boolean): Arrangement {
       words: point(isWide ? middle : area.x + area.width / 2, shop.y - Math.min(70, (shop.y - area.y) / 2)),
       style: { width: 400, size: HUGE },
     };
-  if (hasRule) return { ...scene, words: point(people.x, area.y + 48), style: { width: width - 30, size: TITLE } };
   const side = Math.min(shop.x - area.x, 480);
   return { ...scene, words: point(shop.x - side / 2 + 8, area.y + 90), style: { width: side - 28, size: HUGE } };
 }

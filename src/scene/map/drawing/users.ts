@@ -4,7 +4,7 @@ import { isGood } from '../../../model/traffic/served.ts';
 import { lossesOf } from '../../../model/traffic/tallies.ts';
 import { type Assumption, assumptionOf, saysOf } from '../../kit/cards/users.ts';
 import { BAD, BRAND, GOOD, SOFT } from '../../kit/colours.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Action } from '../../kit/scene.ts';
 import { customers } from '../../kit/sheet/customers.ts';
 import { faded, shifted } from '../../kit/sheet/marks.ts';
@@ -54,9 +54,9 @@ export function addUsers(map: MapDrawing): void {
     return;
   }
   if (place === undefined) return;
-  const { area, scale, isStacked } = place;
-  const x = isStacked ? area.x : area.x + PEOPLE_WIDTH * scale + 12;
-  const y = isStacked ? centre(area).y : area.y;
+  const { area, scale } = place;
+  const x = area.x + PEOPLE_WIDTH * scale + 12;
+  const { y } = area;
   const width = right(area) - x;
   const { selection } = sheet.focus;
   const isChosen = selection?.type === 'ghost' && selection.component === 'users';
@@ -79,7 +79,7 @@ export function addUsers(map: MapDrawing): void {
     front?.pleased ?? 100,
     0.94 * scale,
   );
-  const ofPeople = rect(0, 0, PEOPLE_WIDTH * scale + 6, isStacked ? y - area.y : area.height);
+  const ofPeople = rect(0, 0, PEOPLE_WIDTH * scale + 6, area.height);
   const controlY = top + (shown.length + extra) * LINE;
   sheet.add('users', [faded(people, front === undefined || front.isOutdated === true), words], {
     ...options,
@@ -99,7 +99,7 @@ function addAssumption({ sheet }: MapDrawing, assumption: Assumption, line: Rect
   const words = lines > 1 || widthOf(assumption.words) <= line.width ? assumption.words : assumption.short;
   const marks = text(leftOf(line), words, { width: line.width, lines, align: 'start', colour: BRAND, isName: true });
   sheet.add('users/assumption', marks, {
-    area: { ...line, width: Math.min(line.width, widthOf(words) + 4) },
+    area: { ...line, width: Math.min(line.width, widthOf(words) + 4), height: Math.max(TARGET, line.height) },
     layer: 'control',
     glides: true,
     label: explanation,

@@ -5,9 +5,10 @@ import { type Point, point, right } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { isOff } from '../contents/columns.ts';
-import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { isUppermost, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import type { Landing } from '../layout/top.ts';
 import { PIPE } from '../measures.ts';
+import { fromSide } from './pipes.ts';
 import { FAILING_PIPE, hueIn } from './shapes.ts';
 import type { MapDrawing } from './shared.ts';
 
@@ -38,15 +39,15 @@ export function addWay(map: MapDrawing): WayIn[] {
     landings.map((landing) => {
       const { column, x } = landing;
       const above = layout.rows.slice(0, layout.rows.indexOf(row));
-      const isDirect = row.bars[0] === bar && above.every((one) => isClear(map, one, x));
+      const isDirect = isUppermost(row, bar) && above.every((one) => isClear(map, one, x));
       const isDead = column?.nodes.every((node) => isOff(sheet.state, node));
       const turnX = isDirect ? x : passageOf(map, landing);
       const turn = Math.abs(turnX - exit.x) < 1 ? [] : [point(exit.x, laneY), point(turnX, laneY)];
-      const points = [exit, ...turn, point(turnX, bar.y), ...(isDirect ? [] : [point(x, bar.y)])];
+      const points = [exit, ...turn, ...(isDirect ? [point(x, bar.y)] : fromSide(map, bar, turnX, x))];
       const stroke = isDead ? FAILING_PIPE : colourOf(row);
       sheet.lines(
         `way/${bar.id}/${column?.id ?? ''}`,
-        line(points, { stroke, strokeWidth: isDirect ? PIPE : 9, radius: 18 }),
+        line(points, { stroke, strokeWidth: isDirect ? PIPE : PIPE - 3, radius: 14 }),
       );
       return { landing, bar, points };
     }),

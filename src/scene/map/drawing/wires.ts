@@ -3,21 +3,27 @@
 import { programAt } from '../../../model/machines/address.ts';
 import { isBetween, linkBetween } from '../../../model/state/links.ts';
 import { BAD, BRAND, IDLE_WIRE, WARN } from '../../kit/colours.ts';
-import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { arrow, shifted } from '../../kit/sheet/marks.ts';
 import { badge } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { withStep } from '../../kit/wires.ts';
 import { isOff } from '../contents/columns.ts';
 import { isCutOff } from '../contents/node-rules.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
+import { CARD } from '../layout/rules.ts';
 import { agentAreas, agentMode } from './agents.ts';
-import { hasRuleDots, ruleReach } from './pipes.ts';
+import { thingsIn } from './free-room.ts';
+import { hasRuleDots } from './pipes.ts';
 import type { MapDrawing } from './shared.ts';
+
+/** The line from the nodes meets the API server at least so far above its foot. */
+const INLET = 11;
 
 export function addWires(map: MapDrawing, plane: PlaneLayout): void {
   const { sheet, layout } = map;
@@ -64,7 +70,7 @@ function nodeWires(map: MapDrawing, plane: PlaneLayout, column: PlacedColumn): W
   const server = plane.apiserver.area;
   const y = busY(map, plane);
   const edge = (layout.columns[0]?.area.x ?? server.x) - 9;
-  const inlet = Math.min(y, bottom(server) - 12);
+  const inlet = Math.min(y, bottom(server) - INLET);
   const riser = inlet < y ? [point(edge - 4, y), point(edge - 4, inlet)] : [];
   const rest =
     layout.side === 'plane'
@@ -92,7 +98,9 @@ function nodeWires(map: MapDrawing, plane: PlaneLayout, column: PlacedColumn): W
 function busY({ layout }: MapDrawing, { apiserver }: PlaneLayout): number {
   const y = layout.agents.y + layout.agents.busY;
   if (layout.side !== 'plane') return y;
-  return Math.max(layout.agents.y + 4, Math.min(y, bottom(apiserver.area) - 12));
+  // It rises a little into the line of the nodes' notes, rather than bend on its way to the API server.
+  const level = Math.min(y, bottom(apiserver.area) - INLET);
+  return level >= layout.agents.y - (layout.notes.height > 0 ? 4 : -4) ? level : y;
 }
 
 /** A node that is cut off has a pair of scissors on its line. Its pods run on. */
@@ -119,11 +127,19 @@ function addWriting(map: MapDrawing, column: PlacedColumn): void {
   const proxy = agentAreas(map, column).get('kube-proxy');
   const bar = layout.rows.flatMap(({ bars }) => bars).find(({ service }) => service === contents.service);
   if (!proxy || !bar || !hasRuleDots(map, bar) || agentMode(map, 'kube-proxy', column.node ?? '') !== 'acting') return;
-  const x = column.area.x + 3;
-  const tip = Math.max(x + 14, column.ruleX - ruleReach(column.area.width) + 8);
+  const rule = sheet.boxes.find(({ id }) => id === `rules/${column.node}`);
+  if (rule === undefined) return;
+  const tipY = bottom(rule) + px(5);
+  const isFree = (x: number): boolean =>
+    x < Math.min(right(proxy), right(rule)) - px(3) &&
+    thingsIn(sheet, rect(x - 6, tipY, 12, proxy.y - tipY - 1)).length === 0;
+  const x = [rule.x + px(54), Math.max(proxy.x, rule.x) + px(6)].filter((one) => one > proxy.x).find(isFree);
+  const edge = column.area.x + 3;
   const { y } = centre(proxy);
+  const level = rule.y + Math.min(rule.height, CARD.head) / 2;
+  const around = [point(proxy.x, y), point(edge, y), point(edge, level), point(Math.max(edge + 12, rule.x), level)];
   sheet.lines(
     `writes/${column.id}`,
-    arrow([point(proxy.x, y), point(x, y), point(x, bar.y), point(tip, bar.y)], BRAND, 3.5),
+    arrow(x === undefined ? around : [point(x, proxy.y), point(x, tipY)], BRAND, px(2), px(8)),
   );
 }

@@ -49,7 +49,7 @@ export interface AgentsRoom {
   readonly hasSwitches: boolean;
 }
 
-const HEIGHTS: Readonly<Record<Form, number>> = { tall: px(58), flat: px(32), bare: px(42), icons: px(42) };
+const HEIGHTS: Readonly<Record<Form, number>> = { tall: px(58), flat: px(32), bare: px(44), icons: px(42) };
 const BELOW: Readonly<Record<Form, number>> = { tall: px(12), flat: px(8), bare: px(4), icons: px(2) };
 const BUS = { usual: px(26), low: px(18), none: 4 };
 const BADGE = { usual: px(24), small: px(20) };
@@ -83,9 +83,12 @@ export function agentsLayoutOf(
       width,
     );
   const form = ([isLow ? 'flat' : 'tall', 'bare'] as const).find(hasRoom) ?? 'icons';
-  const rowY = BUS[hasBus ? (isLow ? 'low' : 'usual') : 'none'];
-  const height = rowY + (names.length > 0 ? HEIGHTS[form] + BELOW[form] : 0);
-  return { y: 0, height, busY: rowY / 2 - px(4), rowY, form };
+  const bus = BUS[hasBus ? (isLow ? 'low' : 'usual') : 'none'];
+  const own = HEIGHTS[form] + BELOW[form];
+  // Bare ones take the height of cards where they can, which keeps the line to the API server straight.
+  const air = form === 'bare' && !isLow && hasBus ? HEIGHTS.tall + BELOW.tall - own : 0;
+  const height = bus + (names.length > 0 ? own + air : 0);
+  return { y: 0, height, busY: bus / 2 - px(4), rowY: bus + 0.6 * air, form };
 }
 
 /** Places the agents of the node that has this area. They share its spare width equally. */

@@ -4,12 +4,14 @@ import { groupBy } from '../../../model/lists.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { px } from '../../kit/sheet/units.ts';
 import { roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import type { Layout, PlacedColumn } from './index.ts';
 import type { PlacedRow } from './rows.ts';
+import { CARD } from './rules.ts';
 
 /** One pod, or several in the same state. */
 export interface Item {
@@ -29,43 +31,77 @@ export interface Cell {
 }
 
 export interface CellRoom {
-  /** A node's rules or the calls to them take its left side. */
-  readonly isIndented: boolean;
+  /** They run down the left side of each node. */
+  readonly hasCalls: boolean;
   /** So much of each node's right side is kept free. */
   readonly reserved: number;
 }
 
 type Group = Item['pods'];
 
-const SIZES = { largest: 124, least: 44, small: 30, thin: 34, dot: 16 };
+const SIZES = { largest: 146, large: 116, sparse: 58, least: 44, small: 30, thin: 34, dot: 16 };
 const MOST_DOTS = 24;
 /** A name beside a tile needs this much. */
 const CAPTION = 104;
-const WIDEST_PITCH = 132;
+const WIDEST_PITCH = 150;
+const NAMED_PITCH = px(72);
+const ROOMY = 214;
 const TWO_LINES = 2 * (LINE - 2);
 
 export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: CellRoom): Cell[] {
   const { columns } = layout;
+  // A lone row's pods have the whole node, except for the arrow from kube-proxy to its card.
+  const hasCards = layout.rules.hasCards && layout.rules.form !== 'dots' && layout.rows.length === 1;
+  const isIndented = given.hasCalls || (layout.hasRuleDots && layout.rows.length > 1);
   const roomIn = ({ area, ruleX }: PlacedColumn): Rect => {
-    const x = given.isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + GAP;
+    const x = isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + (hasCards ? px(24) : GAP);
     return rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
   };
+  const { form, cardWidth } = layout.rules;
+  const besideCard = (column: PlacedColumn): Rect => {
+    const whole = roomIn(column);
+    const x = column.area.x + CARD.margin + cardWidth + (given.hasCalls ? px(14) : px(6));
+    return { ...whole, x, width: right(whole) - x };
+  };
+  const opensRules = form === 'beside' && !row.isThin && !columns[0]?.isPool;
   const podsIn = layout.podsByColumn(row);
   const groups = new Map(columns.map((column) => [column, withFinishedFolded(podsIn(column))]));
   const open = columns.filter(({ node, isPool }) => node !== undefined || isPool);
   const fullest = Math.max(0, ...open.map((column) => groups.get(column)?.length ?? 0));
   const nodes = columns.reduce((sum, column) => sum + column.nodes.length, 0);
   const usual = usualPerNode(sheet, row, columns[0]?.isPool ? columns.length : nodes - 1);
-  const size = columns[0] && sizeFor(row, roomIn(columns[0]), usual, fullest);
+  const first = open[0] ?? columns[0];
+  const isBeside = opensRules && first !== undefined && perLine(besideCard(first), SIZES.least) >= usual;
+  const width = first ? (isBeside ? besideCard : roomIn)(first).width : 0;
+  const { replicas = 1 } = summaryOf(sheet.state, row.object) ?? {};
+  const isSparse = replicas <= nodes && width >= SIZES.sparse + CAPTION + 2 * GAP;
+  const size =
+    first && sizeFor(row, roomIn(first), { usualPitch: width / usual, count: Math.max(usual, fullest), isSparse });
+  // Pods leave the room in which a rule opens, until they need it for their words.
+  const staysBeside = (column: PlacedColumn, own: readonly Group[]): boolean => {
+    const room = besideCard(column);
+    if (!opensRules || size === undefined || perLine(room, size) < own.length) return false;
+    if (own.some(([{ word, tone }]) => word && tone === BAD) && roomAround(sheet.focus).isSteady) return false;
+    const isEntered = layout.top.landings.some((landing) => landing.column === column);
+    return isEntered || room.width >= own.length * NAMED_PITCH;
+  };
   return columns.flatMap((column) => {
     const own = groups.get(column) ?? [];
     if (own.length === 0) return [];
-    const room = roomIn(column);
+    const keepsClear = open.includes(column) && staysBeside(column, own);
+    const room = keepsClear ? besideCard(column) : roomIn(column);
     const id = `${row.id}/${column.id}`;
     const inCounts = (): Cell => ({ column, ...counted(id, own.flat(), row, room) });
     if (size === undefined || !open.includes(column)) return inCounts();
-    const ruleX = given.isIndented ? column.ruleX : undefined;
-    const usually = { column, ...tiled(id, own, row, room, size, ruleX) };
+    const ruleX = isIndented ? column.ruleX : undefined;
+    const indent = keepsClear
+      ? 0
+      : row.isThin
+        ? isIndented
+          ? 40
+          : 24
+        : Math.min(0.14 * room.width, isIndented ? 60 : 40);
+    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent }) };
     if (!roomAround(sheet.focus).isSteady) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
@@ -107,7 +143,7 @@ function usualPerNode({ state }: Sheet, { object, leastPerNode }: PlacedRow, sha
 }
 
 const dropOf = ({ cells, isThin, bars }: PlacedRow): number => {
-  if (isThin) return 6;
+  if (isThin) return cells.height > 40 ? 6 : 3;
   return Math.round(clamp(0.12 * cells.height, bars.length > 0 ? 10 : 4, 24));
 };
 
@@ -115,15 +151,24 @@ const perLine = (room: Rect, size: number): number =>
   Math.max(1, Math.floor((room.width + gapFor(size)) / (size + gapFor(size))));
 const gapFor = (size: number): number => (size < SIZES.least ? 4 : GAP);
 
+interface Crowding {
+  /** The width for each pod of a node that has its usual number. */
+  readonly usualPitch: number;
+  readonly count: number;
+  readonly isSparse: boolean;
+}
+
 /** Undefined if the pods have to be counted. */
-function sizeFor(row: PlacedRow, room: Rect, usual: number, fullest: number): number | undefined {
-  const height = room.height - dropOf(row) - 2;
+function sizeFor(row: PlacedRow, room: Rect, { usualPitch, count, isSparse }: Crowding): number | undefined {
+  const height = room.height - dropOf(row) - (row.isThin ? 1 : 2);
+  // A pod that is alone on its node has its words beside it, and so the row's height for itself.
+  const least = isSparse ? clamp(height - GAP, SIZES.least, SIZES.sparse) : SIZES.least;
   const byHeight = row.isThin
     ? Math.min(SIZES.thin, height)
-    : clamp(0.6 * room.height, Math.min(SIZES.least, height), SIZES.largest);
-  const byWidth = (room.width + GAP) / usual - GAP;
+    : clamp(0.54 * room.height, Math.min(least, height), SIZES.large) +
+      clamp(0.15 * (room.height - ROOMY), 0, SIZES.largest - SIZES.large);
+  const byWidth = usualPitch - GAP / 2 - 1;
   const own = Math.floor(Math.min(byHeight, Math.max(byWidth, SIZES.least)));
-  const count = Math.max(usual, fullest);
   const fits = (size: number): boolean => perLine(room, size) * Math.floor((height + 4) / (size + 4)) >= count;
   const sizes = [own, Math.min(own, SIZES.least), Math.min(own, SIZES.small), SIZES.dot];
   return count > MOST_DOTS ? undefined : sizes.find(fits);
@@ -142,12 +187,12 @@ function tiled(
   row: PlacedRow,
   room: Rect,
   size: number,
-  ruleX: number | undefined,
+  { ruleX, indent }: { readonly ruleX: number | undefined; readonly indent: number },
 ): Omit<Cell, 'column'> {
-  const isIndented = ruleX !== undefined;
-  const top = room.y + (row.isThin ? Math.max(dropOf(row), (room.height - size) / 2) : dropOf(row));
   const across = Math.min(groups.length, perLine(room, size));
   const lines = Math.ceil(groups.length / across);
+  const spare = Math.max(0, room.height - dropOf(row) - lines * (size + 4) - TWO_LINES - 2 * GAP);
+  const top = room.y + (row.isThin ? Math.max(dropOf(row), (room.height - size) / 2) : dropOf(row) + 0.45 * spare);
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
   // They leave room for the ring around a pod, if they can.
@@ -163,9 +208,7 @@ function tiled(
     caption,
   });
   const [only, other] = groups as readonly [Group, Group?];
-  const start = row.isThin
-    ? room.x + (isIndented ? 40 : 24)
-    : room.x + Math.min(0.16 * room.width, isIndented ? 60 : 40);
+  const start = room.x + indent;
   const height = row.isThin || room.height < TWO_LINES ? size : Math.max(size, TWO_LINES);
   // Two lines rise towards the pipe before they touch what stands below the row.
   const highest = Math.max(room.y, room.y + room.height - height - GAP);

@@ -13,13 +13,14 @@ import { nodeStatus } from '../../kit/status.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
-import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
+import { endOf, GAP, LINE, METERS, PLATE, type Placed, RECORD_PITCH } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentName, agentsLayoutOf } from './agents.ts';
 import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
 import { heightBelow, planeBelow, recordsHeightBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
+import { CARD, type RulesLayout, rulesLayoutOf } from './rules.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
 import { withoutRecords, withTableBelow, withTables } from './table.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
@@ -33,6 +34,7 @@ export interface Layout {
   /** The machine of the control plane at which the users enter, where that is drawn beside the nodes. */
   readonly annex?: PlacedColumn;
   readonly hasRuleDots: boolean;
+  readonly rules: RulesLayout;
   readonly rows: readonly PlacedRow[];
   /** The part of the nodes that is for the rows. */
   readonly grid: Rect;
@@ -70,7 +72,7 @@ const LIST_LINE = 50;
 /** The height of all that stands above and below the rows, and of a row with a line for its pods' words. */
 const ROOMY = { machinery: 430, lowMachinery: 360, row: 120 };
 /** From a node's left edge to its rules, or to the calls that run down to the pipes where no rules are drawn. */
-const RULE_X = { wide: 70, narrow: 48, crowded: 20 };
+const RULE_X = { wide: 56, narrow: 44, crowded: 20 };
 
 /** With `fit.isSnug`, the sheet's height is only the least that the map takes. */
 export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
@@ -115,8 +117,12 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const isBelow = side.kind === 'none' && plane !== undefined;
   const isTight = isBelow && !fit.isSnug && (isLow || contents.plannedRows > 1);
   const agentNames = shown.some(({ node }) => node !== undefined) ? contents.agents.map(agentName) : [];
+  const nodeWidth = Math.min(
+    span.width,
+    ...spans.filter((_, i) => shown[i]?.node !== undefined).map(({ width }) => width),
+  );
   const agents = agentsLayoutOf(agentNames, {
-    width: Math.min(...spans.filter((_, i) => shown[i]?.node !== undefined).map(({ width }) => width)),
+    width: nodeWidth,
     isLow: isLow || isTight,
     hasBus: plane !== undefined,
     hasSwitches: sheet.askedFor.some((id) => id.startsWith('switch/')),
@@ -149,12 +155,17 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const below =
     planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + lastMargin;
 
-  const rowsRoom = { side, span, fit };
   const aboveFoot = height - below - plateHeight - footAt(isLow);
+  const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
+  const leastTop = Math.max(topHeightOf(sheet, contents, { isLow, spare: 0, isSnug: true }).height, head.top) + GAP;
+  const beyond = { above: Math.max(0, head.recordsTop - leastTop), below: isBeside ? footAt(isLow) - nodesFoot : 0 };
+  const headings = side.kind === 'none' && parts.has('workloads') ? contents.plannedRows * RECORD_PITCH : 0;
+  const forRules = aboveFoot - leastTop - headings + (contents.plannedRows === 1 ? beyond.below : 0);
+  const rules = rulesLayoutOf(sheet, contents, { width: nodeWidth, height: forRules, isSnug: fit.isSnug, hasRuleDots });
+  const rowsRoom = { side, span, fit, rules, beyond };
   // On a steady map the top takes none of it, because the rows' height changes with their status.
   const spare = isSteady ? 0 : aboveFoot - rowsHeight(sheet, contents, rowsRoom);
   const topHeight = topHeightOf(sheet, contents, { isLow, spare, isSnug: fit.isSnug });
-  const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
   const trayTop = Math.max(topHeight.height, head.top);
   const top = Math.max(trayTop + GAP, head.recordsTop);
   const rows = placeRows(sheet, recordsHeight > 0 ? withoutRecords(contents) : contents, rowsRoom, {
@@ -168,11 +179,16 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const rowsEnd = Math.max(needed, sheet.height - below - plateHeight - foot);
   const plateY = rowsEnd + foot;
 
+  const isCentred = rules.hasCards && rules.form !== 'dots' && contents.plannedRows === 1;
+  const ruleXIn = ({ width }: Rect): number => {
+    if (isCentred && width >= nodeWidth) return CARD.margin + rules.cardWidth / 2;
+    return RULE_X[isCrowded ? 'crowded' : width >= COLUMN.wide ? 'wide' : 'narrow'];
+  };
   const place = (column: Column, area: Rect): PlacedColumn => ({
     ...column,
     area,
     plate: { ...area, y: plateY, height: plateHeight },
-    ruleX: area.x + RULE_X[isCrowded ? 'crowded' : area.width >= COLUMN.wide ? 'wide' : 'narrow'],
+    ruleX: area.x + ruleXIn(area),
   });
   const trays = spans.map((one) => ({ ...one, y: trayTop, height: plateY + plateHeight - trayTop }));
   const placed = shown.map((column, i) => place(column, trays[i] as Rect));
@@ -202,6 +218,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     podsByColumn: podSorter(placed),
     annex,
     hasRuleDots,
+    rules,
     rows: isBeside
       ? withTables(sheet, contents, rows, { ...side.inner, y: top, height: shelfY - top })
       : placedPlane?.records

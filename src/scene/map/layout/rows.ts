@@ -5,7 +5,7 @@ import { bottom, clamp, inset, type Rect, rect, right } from '../../kit/geometry
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { includes, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import type { Bar } from '../contents/bars.ts';
+import { type Bar, hasRules } from '../contents/bars.ts';
 import type { Chip } from '../contents/chips.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import { canHaveHeading, hasPods } from '../contents/rows.ts';
@@ -22,6 +22,7 @@ import {
   TABLE_LINE,
 } from '../measures.ts';
 import { placeRemarks } from './remarks.ts';
+import type { RulesLayout } from './rules.ts';
 import { chipSize, usualChips } from './shelf.ts';
 import type { RowTable } from './table.ts';
 
@@ -62,6 +63,8 @@ export interface PlacedRow extends Omit<ShownRow, 'bars' | 'chips'> {
 export interface PlacedBar extends Bar {
   /** The middle of its pipe. */
   readonly y: number;
+  /** The room above the pipe for the nodes' rules. Without it, they sit on the pipe. */
+  readonly strip?: Pick<Rect, 'y' | 'height'>;
   /** It has no line of its own, and so no sign and no rules. */
   readonly isThin: boolean;
 }
@@ -80,10 +83,13 @@ export interface RowsRoom {
   /** Of the nodes. */
   readonly span: Rect;
   readonly fit: Fit;
+  readonly rules: RulesLayout;
+  /** The nodes have this much more room than the API server's table, above the first row and below the last. */
+  readonly beyond: { readonly above: number; readonly below: number };
 }
 
 /** The height of the strip for a row's pods. */
-const CELLS = { thinnest: 36, thin: 56, least: 52, usual: 112, most: 214, mostIfSteady: 170, withWords: 84 };
+const CELLS = { thinnest: TABLE_LINE, thin: 56, least: 52, usual: 112, most: 214, mostIfSteady: 520, withWords: 84 };
 const TITLE = 30;
 /** A Service without pods says below its pipe why it has none. */
 const WHY = LINE + 4;
@@ -191,7 +197,7 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
   const chipsHeight = chips.length > 0 ? endOf(chipsFrom(0), 0) + RECORD_PITCH - RECORD : 0;
   const titleAbove = hasHeading ? RECORD_PITCH : 0;
 
-  const { bars, end: barsEnd } = placeBars(contents, row, form, isAbove ? y + titleAbove + chipsHeight : y);
+  const { bars, end: barsEnd } = placeBars(contents, row, room, isAbove ? y + titleAbove + chipsHeight : y);
   const cellsHeight = hasPods(row) ? room.cells : heightWithoutPods(sheet, contents, row, isAbove);
   const cells = rect(span.x, barsEnd, span.width, cellsHeight);
 
@@ -210,12 +216,13 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
   const recordsHeight = chips.length > 0 ? 0 : RECORD_PITCH * freeLines;
   const records = recordsHeight > 0 ? rect(inner.x, titleEnd, inner.width, recordsHeight) : undefined;
   const stepper = hasStepper(sheet, contents, row) ? endOfLine(status ?? title, STEPPER) : undefined;
+  const isLone = contents.rows.length === 1 && hasPods(row) && !room.fit.isSnug;
   const left = isAbove ? span.x : side.x;
   return {
     ...row,
     area: rect(left, y, right(span) - left, end - y),
     bars,
-    cells,
+    cells: isLone ? { ...cells, height: cells.height + room.beyond.below } : cells,
     isThin: form === 'thin',
     heading: hasHeading ? { title, status, records, stepper } : undefined,
     chips: chipsFrom(isAbove ? y + titleAbove : titleEnd + recordsHeight + BELOW_RECORDS),
@@ -238,17 +245,34 @@ function chipsIn(form: Form, contents: Contents, row: ShownRow): readonly Chip[]
   return usualChips(contents, row).filter(({ isBad }) => isBad || form !== 'lean');
 }
 
-/** The pipes of a row's Services, one below the other from `top`. */
-function placeBars({ way }: Contents, row: ShownRow, form: Form, top: number): { bars: PlacedBar[]; end: number } {
-  let end = top;
+/** The pipes of a row's Services, one below the other from `top`. Below a strip of rules, the main one comes first. */
+function placeBars(
+  { way, rows }: Contents,
+  row: ShownRow,
+  { form, rules, beyond, side, cells }: RowRoom,
+  top: number,
+): { bars: PlacedBar[]; end: number } {
+  const isThin = ({ id }: Bar): boolean => form === 'thin' && row.type !== 'service' && way?.services[0] !== id;
+  const hasStrip = rules.form === 'above' && rules.row === row.id;
+  const able = hasStrip ? row.bars.filter((bar) => hasRules(bar.service) && !isThin(bar)) : [];
+  const main = able.find(({ isMain }) => isMain) ?? able[0];
+  const start = top - (row === rows[0] ? Math.min(beyond.above, rules.strip) : 0);
+  const strip = { y: start + rules.air, height: rules.strip - 2 * rules.air };
+  const air =
+    side.kind === 'plane' && form !== 'thin' && row.bars.length > 0 ? clamp((cells - CELLS.least) / 4, 0, GAP) : 0;
+  let end = main ? start + rules.strip + BAR_PITCH : top + air;
   const bars = row.bars.map((bar): PlacedBar => {
-    const isThin = form === 'thin' && row.type !== 'service' && way?.services[0] !== bar.id;
-    if (isThin) return { ...bar, y: end + THIN_BAR_OFFSET, isThin };
+    if (bar === main) return { ...bar, y: start + rules.strip + BAR_PITCH / 2, strip, isThin: false };
+    if (isThin(bar)) return { ...bar, y: end + THIN_BAR_OFFSET, isThin: true };
     end += BAR_PITCH;
-    return { ...bar, y: end - BAR_PITCH / 2, isThin };
+    return { ...bar, y: end - BAR_PITCH / 2, isThin: false };
   });
   return { bars, end };
 }
+
+/** Nothing of its row is in the way of what comes down to it. */
+export const isUppermost = ({ bars }: PlacedRow, bar: PlacedBar): boolean =>
+  !bars.some(({ y, isThin }) => y < bar.y && (bar.isThin || !isThin));
 
 function placeTitle(
   { parts }: Contents,

@@ -1,0 +1,8 @@
+/** What is drawn late, such as an opened rule, keeps clear of what is already there. */
+
+import { overlaps, type Rect } from '../../kit/geometry.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+
+/** The pods, words and signs that reach into an area. Grounds and pipes do not count. */
+export const thingsIn = ({ boxes }: Sheet, area: Rect): Rect[] =>
+  boxes.filter((box) => (box.layer === 'item' || box.layer === 'control') && overlaps(box, area));

@@ -1,0 +1,88 @@
+/** What a pod is called on its node. What tells it from its neighbours is bold, and the rest is quiet. */
+
+import { SOFT } from '../../kit/colours.ts';
+import { type Point, point } from '../../kit/geometry.ts';
+import type { Drawing } from '../../kit/sheet/marks.ts';
+import { shortPodName } from '../../kit/sheet/pods.ts';
+import { type TextOptions, text } from '../../kit/sheet/type.ts';
+import { titleOf } from '../contents/notes.ts';
+import { namesOf, type ShownPod } from '../contents/pod-looks.ts';
+import type { PlacedRow } from '../layout/rows.ts';
+import { widthOf } from '../measures.ts';
+import type { MapDrawing } from './shared.ts';
+
+export interface PodName {
+  readonly before?: string;
+  readonly own: string;
+  readonly after?: string;
+  /** What it leaves out, for a line below it. */
+  readonly rest?: string;
+  /** It is a whole name to be copied, so no part of it stands out. */
+  readonly isPlain?: boolean;
+}
+
+const SPACE = 5;
+/** In less room, too little would be left of a name that is cut. */
+const LEAST_FOR_CUT = 90;
+const MOST_COMPARED = 12;
+
+const widthAround = (words: string | undefined): number => (words ? widthOf(words) + SPACE : 0);
+const widthOfName = ({ before, own, after, isPlain }: PodName): number =>
+  widthAround(before) + widthOf(own, !isPlain) + widthAround(after);
+
+/** The fullest form that fits. */
+export function nameOf(
+  map: MapDrawing,
+  row: PlacedRow,
+  pod: ShownPod,
+  width: number,
+  withKind: boolean,
+): PodName | undefined {
+  const forms = formsOf(map, row, pod, withKind);
+  // All pods of a row get the same form, whichever letters they have drawn.
+  const ends = row.shown.slice(0, MOST_COMPARED).map(({ key }) => widthOf(shortPodName(key).slice(1)));
+  const slack = ({ after }: PodName): number => (after ? Math.max(widthOf(after), ...ends) - widthOf(after) : 0);
+  return (
+    forms.find((one) => widthOfName(one) + slack(one) <= width) ?? (width > LEAST_FOR_CUT ? forms.at(-1) : undefined)
+  );
+}
+
+function formsOf({ sheet, contents }: MapDrawing, row: PlacedRow, pod: ShownPod, withKind: boolean): PodName[] {
+  const [, workload] = titleOf(row);
+  if (row.isThin && row.type !== 'bare-pods') return [{ own: workload }];
+  if (contents.parts.has('full-names') || sheet.choice('names') === 'plain')
+    return namesOf(sheet, contents.parts, pod).map((own) => ({
+      before: withKind ? 'Pod' : undefined,
+      own,
+      isPlain: true,
+    }));
+  const short = shortPodName(pod.key);
+  const own = short.replace(/^…/, '');
+  const alone = [{ before: 'Pod', own }, { own }];
+  // Among several rows, the workload's name says more than the word "Pod".
+  const isAmongOthers = contents.plannedRows > 1 && own !== short && row.type === 'owner';
+  return isAmongOthers
+    ? [
+        { own: workload, after: own },
+        { own: workload, rest: own },
+        { own, isPlain: true },
+      ]
+    : alone;
+}
+
+export function nameShape(at: Point, name: PodName, { width, align, colour }: TextOptions): Drawing {
+  const { before, own, after, isPlain } = name;
+  const whole = Math.min(width, widthOfName(name));
+  const x = align === 'middle' ? at.x - whole / 2 : at.x;
+  const style = { width, align: 'start', isName: true } as const;
+  return [
+    before !== undefined && text(point(x, at.y), before, { ...style, colour: SOFT }),
+    text(point(x + widthAround(before), at.y), own, {
+      ...style,
+      colour,
+      isBold: !isPlain,
+      width: width - widthAround(before),
+    }),
+    after !== undefined && text(point(x + whole - widthOf(after), at.y), after, { ...style, colour: SOFT }),
+  ];
+}
