@@ -49,5 +49,5 @@ it.each(['node-power-off', 'kubelet-stop'])('one repair ends a %s that was made 
   const made = [1, 2].map(() => cluster.inject({ kind, target: 'kind-worker' }));
   cluster.advance(60_000);
   const [finding] = cluster.diagnose();
-  expect(finding?.repair?.acts).toEqual(made.map((active) => ({ act: 'heal', id: active?.id })));
+  expect(finding?.repair?.acts).toEqual(made.map((id) => ({ act: 'heal', id })));
 });
