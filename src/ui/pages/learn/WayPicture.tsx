@@ -1,12 +1,13 @@
 /** The drawings above the ways into Learn, and on its covers. They are plain SVG, so the home page needs none of the pictures' code. */
 import type { ReactNode } from 'react';
+import { deepOf, inkOf, pipeOf } from '../../../scene/kit/colours.ts';
 
 const BAG = 'M-6 -10L-9 -5V8Q-9 10 -7 10H7Q9 10 9 8V-5L6 -10ZM-9 -5H9M-4 -1Q0 6 4 -1';
 
 const pod = (x: number, y: number, fill = 'var(--app-aqua)'): ReactNode => (
-  <g transform={`translate(${x} ${y})`} stroke="var(--on-app)">
-    <rect x={-19} y={-19} width={38} height={38} rx={10} fill={fill} />
-    <path d={BAG} />
+  <g transform={`translate(${x} ${y})`}>
+    <rect x={-19} y={-19} width={38} height={38} rx={11} fill={fill} stroke={inkOf(fill)} />
+    <path d={BAG} stroke={deepOf(fill)} />
   </g>
 );
 
@@ -17,7 +18,7 @@ const cross = (x: number, y: number): ReactNode => (
   </g>
 );
 
-const pipe = (d: string): ReactNode => <path d={d} stroke="var(--app-aqua)" strokeWidth={8} opacity={0.5} />;
+const pipe = (d: string): ReactNode => <path d={d} stroke={pipeOf('var(--app-aqua)')} strokeWidth={6} />;
 
 const PICTURES = {
   basics: (
@@ -52,10 +53,10 @@ const PICTURES = {
     <>
       <path d="M20 90V30L44 24L66 32L92 20L120 26V90Z" fill="var(--good-surface)" stroke="none" />
       <path d="M120 90V26L140 72L158 58L176 82L220 80V90Z" fill="var(--bad-surface)" stroke="none" />
-      <path d="M20 30L44 24L66 32L92 20L120 26" stroke="var(--good)" strokeWidth={4} />
-      <path d="M120 26L140 72L158 58L176 82L220 80" stroke="var(--bad)" strokeWidth={4} />
+      <path d="M20 30L44 24L66 32L92 20L120 26" stroke="var(--good)" strokeWidth={2.5} />
+      <path d="M120 26L140 72L158 58L176 82L220 80" stroke="var(--bad)" strokeWidth={2.5} />
       <path d="M20 90H220" />
-      <path d="M190 8L170 36H184L180 56L202 27H187Z" fill="#ffd54a" />
+      <path d="M190 8L170 36H184L180 56L202 27H187Z" fill="var(--warn-line)" stroke="var(--warn)" />
       {cross(120, 26)}
     </>
   ),
@@ -63,8 +64,8 @@ const PICTURES = {
     <>
       {pod(42, 46)}
       {pod(198, 46)}
-      <path d="M148 72L168 92" strokeWidth={9} />
-      <circle cx={120} cy={46} r={38} fill="var(--surface)" strokeWidth={4} />
+      <path d="M148 72L168 92" strokeWidth={6} />
+      <circle cx={120} cy={46} r={38} fill="var(--surface)" strokeWidth={2.5} />
       {pod(120, 47, 'var(--app-system)')}
       {cross(136, 31)}
     </>

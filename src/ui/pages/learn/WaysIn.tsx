@@ -27,7 +27,7 @@ export function WaysIn({ catalogue, lessons }: { readonly catalogue: Catalogue; 
         const next = shelf.find(({ id }) => !lessons[id]?.isDone);
         const stop = next && lessons[next.id]?.stop;
         return (
-          <div key={name} data-way={name} data-leads={name === 'basics' || hasBegun(shelf, lessons)}>
+          <div key={name} data-leads={name === 'basics' || hasBegun(shelf, lessons)}>
             <a href={`#${section}`}>
               <WayPicture name={name} />
               <b>{title}</b> <span>{about}</span>{' '}
