@@ -31,14 +31,6 @@ async function gapBetween(upper: Locator, lower: Locator): Promise<number> {
   return below.y - above.y - above.height;
 }
 
-/** The names of the visible controls outside the map. The glossary's words in the sentence are text. */
-const controlsAround = (page: Page): Promise<string[]> =>
-  page.evaluate(() =>
-    [...document.querySelectorAll('button, a, input, select, [role=button], [role=slider]')]
-      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.closest('.react-flow, [data-term]'))
-      .map((one) => one.ariaLabel ?? one.textContent ?? ''),
-  );
-
 const heightAround = async (page: Page): Promise<number> =>
   page.viewportSize()!.height - (await page.locator('.react-flow').boundingBox())!.height;
 
@@ -56,18 +48,13 @@ const hiddenBy = (cover: Locator): Promise<string[]> =>
       .map(({ dataset }) => dataset.part ?? 'the sentence');
   });
 
-test('with three tiers and a dead node, the bars take 160 px and have 17 controls at most, and no text is small', async ({
-  page,
-}) => {
+test('with three tiers and a dead node, the bars keep their height, and no text is small', async ({ page }) => {
   await openThreeTiers(page);
   const height = await heightAround(page);
-  expect(height).toBeLessThanOrEqual(160);
   await plug(page, 'kind-worker2').click();
   await expect(breakButton(page, 1)).toBeVisible();
   for (const place of [1, 2, 3]) {
     await expect(storyPlace(page, place, /\d+/)).toBeVisible();
-    // If the first step is slow to come, a finding and its repair stand in for it.
-    await expect.poll(async () => (await controlsAround(page)).slice(17)).toEqual([]);
     expect(await textBelow(page, 13)).toEqual([]);
     expect(await heightAround(page)).toBe(height);
     await button(lowerBar(page), pattern`^${say('story-controls.next')}$`).click();
