@@ -23,7 +23,7 @@ import { DEAD_BAR } from '../../scene/kit/sheet/colours.ts';
 import { placed, pointsOfPath } from '../../scene/kit/sheet/marks.ts';
 import { pictureFlaws } from '../pictures/flaws.ts';
 import type { Watched } from '../scenes/clusters.ts';
-import { textOf, wireFlawsOf } from '../scenes/flaws.ts';
+import { crampedTexts, textOf, wireFlawsOf } from '../scenes/flaws.ts';
 import { strayAgents } from './agents.ts';
 import { isBelowNodes, missingRestarts, strayRecords } from './owners.ts';
 import { waitsWithoutRings } from './waits.ts';
@@ -32,6 +32,7 @@ export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   // The page has the map's sentence.
   ...pictureFlaws(scene, TYPE.xs - 0.01).filter((flaw) => !flaw.includes('no sentence')),
   ...wireFlawsOf(scene),
+  ...crampedTexts(scene),
   ...misplacedPods(scene, watched),
   ...lostNodes(scene, watched),
   ...strayAgents(scene),

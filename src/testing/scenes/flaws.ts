@@ -98,3 +98,20 @@ const contains = (outer: Rect, inner: Rect): boolean =>
 const overlap = (one: Rect, other: Rect): boolean =>
   Math.min(right(one), right(other)) - Math.max(one.x, other.x) > 0.9 &&
   Math.min(bottom(one), bottom(other)) - Math.max(one.y, other.y) > 0.9;
+
+/** The page's `--space-2`, less what rounding may take. */
+const LEAST_MARGIN = 7.5;
+
+/** Text keeps its distance from the sides of the card, chip or plate that it is on. A badge fits its digits closely. */
+export function* crampedTexts({ boxes }: Scene): Generator<string> {
+  for (const box of boxes) {
+    const grounds = box.marks.flatMap((mark) =>
+      mark.type === 'rect' && (mark.stroke ?? mark.fill) && mark.width > 2 * mark.height ? mark : [],
+    );
+    for (const one of textsIn({ ...box, x: 0, y: 0 })) {
+      const ground = grounds.findLast((area) => contains(area, one));
+      if (ground && Math.min(one.x - ground.x, right(ground) - right(one)) < LEAST_MARGIN)
+        yield `"${one.text}" touches the side of ${box.id}.`;
+    }
+  }
+}

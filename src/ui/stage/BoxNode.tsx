@@ -1,5 +1,5 @@
-import { type NodeProps, useStoreApi } from '@xyflow/react';
-import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type NodeProps, NodeToolbar, Position, useStoreApi } from '@xyflow/react';
+import { memo, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { prefersReducedMotion } from '../../client/client.ts';
 import { markShapes } from '../../scene/kit/drawing/shapes.ts';
@@ -41,6 +41,7 @@ export const BoxNode = memo(function BoxNode({ data }: NodeProps<FlowNode>): Rea
   return (
     <>
       <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">
+        {!isWalkable(box) && box.tooltip && isShortened(box) && <title>{box.tooltip}</title>}
         <Shapes shapes={box.marks.flatMap(markShapes)} />
       </svg>
       {isWalkable(box) && <Target box={box} />}
@@ -48,11 +49,38 @@ export const BoxNode = memo(function BoxNode({ data }: NodeProps<FlowNode>): Rea
   );
 });
 
+const isShortened = ({ marks }: Box): boolean => marks.some((mark) => mark.type === 'text' && mark.text.includes('…'));
+
+/** What the pointer finds in a tooltip, such as a whole name, stands beside the box that has the keyboard's focus. */
+function FocusTip({ box }: { readonly box: Box }): ReactNode {
+  const { width, transform } = useStoreApi().getState();
+  const [left, top, zoom] = transform;
+  const position = top + box.y * zoom < TIP_ROOM ? Position.Bottom : Position.Top;
+  const align = left + (box.x + box.width / 2) * zoom > width / 2 ? 'end' : 'start';
+  return (
+    <NodeToolbar
+      isVisible
+      position={position}
+      align={align}
+      className={styles.tip}
+      style={ABOVE_BOXES}
+      aria-hidden="true"
+    >
+      {box.tooltip}
+    </NodeToolbar>
+  );
+}
+
+const ABOVE_BOXES = { zIndex: 1000 };
+/** The height of a tip with a few lines. */
+const TIP_ROOM = 120;
+
 function Target({ box }: { readonly box: Box }): ReactNode {
   const { id, label, handle, tooltip, term, selects } = box;
   const isTabStop = useStore(tabStopStore(useSession()), (state) => state.id === id);
   const isPointed = useStore(pointingStore(useSession()), ({ fromEditor }) => fromEditor.has(objectKeyOf(box)));
   const isSelected = useView(({ selection }) => isShownBy(box, selection));
+  const [hasTip, setHasTip] = useState(false);
   return (
     <button
       type="button"
@@ -65,7 +93,12 @@ function Target({ box }: { readonly box: Box }): ReactNode {
       aria-label={label}
       aria-pressed={selects && isSelected}
       tabIndex={isTabStop || hasOwnTabStop(box) ? 0 : -1}
-    />
+      onFocus={({ currentTarget }) => setHasTip(currentTarget.matches(':focus-visible'))}
+      onBlur={() => setHasTip(false)}
+      onKeyDown={() => setHasTip(false)}
+    >
+      {hasTip && tooltip && !box.action && <FocusTip box={box} />}
+    </button>
   );
 }
 

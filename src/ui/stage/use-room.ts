@@ -3,9 +3,6 @@ import { useEffect, useMemo, useState } from 'react';
 import type { Size } from '../../scene/kit/geometry.ts';
 import { usePreferences, useView } from '../session/selectors.ts';
 
-/** In a larger room than this the picture grows, instead of spreading out. */
-const DESIGNED: Size = { width: 1440, height: 728 };
-const LARGEST = 1.6;
 /** On a screen of 1280 × 720, Present mode shows a scene's smallest type with 20 px. */
 const PRESENTED = 1.67;
 /** The room is a multiple of this, so that a stage that changes by a pixel is not laid out again. */
@@ -19,9 +16,7 @@ export interface Room {
 
 /** The room that a view gets. */
 export function useRoom({ width, height }: Size): Room {
-  const typeScale = useTypeScale();
-  const filling = Math.min(width / DESIGNED.width, height / DESIGNED.height, LARGEST);
-  const scale = Math.max(typeScale, Math.floor(filling * 16) / 16);
+  const scale = useTypeScale();
   const stepped = (pixels: number): number => Math.floor(pixels / scale / STEP) * STEP;
   const [wide, high] = [stepped(width), stepped(height)];
   return useMemo(() => ({ room: { width: wide, height: high }, scale }), [wide, high, scale]);

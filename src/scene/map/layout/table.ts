@@ -33,7 +33,8 @@ export function withTables(sheet: Sheet, contents: Contents, rows: readonly Plac
   const recorded = new Set<string>();
   return rows.map((row, i) => {
     const top = Math.max(room.y, row.area.y);
-    const end = i === rows.length - 1 ? Math.max(bottom(row.area), bottom(room)) : bottom(row.area);
+    // In a fleet, the room below the rows is its chart's.
+    const end = i === rows.length - 1 && !contents.tiling ? Math.max(bottom(row.area), bottom(room)) : bottom(row.area);
     // A Service that leads to several rows has a pipe in each, and one record.
     const bars = contents.parts.has('services') ? row.bars.filter(({ key }) => !recorded.has(key)) : [];
     const area = rect(room.x, top, room.width, end - top);
