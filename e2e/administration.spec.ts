@@ -5,10 +5,11 @@ import { utf8 } from '../src/model/text/utf8.ts';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseForNode, typeAndAdvance } from './acts.ts';
 import { nextStep } from './bars.ts';
+import { openTerminal } from './dock.ts';
 import { typeLine } from './free-play.ts';
 import { button, node, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';
-import { like, pattern, say } from './words.ts';
+import { like, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -29,7 +30,7 @@ test(
     await chooseForNode(page, 'kind-worker2', say('commands.remove-machine'));
     await expect(node(page, 'kind-worker2')).toBeHidden();
     await chooseForNode(page, 'kind-worker', say('commands.add-bare-machine'));
-    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+    await openTerminal(page);
     const downgrade =
       'apt-mark unhold kubelet; apt-get install -y --allow-downgrades kubelet=1.36.2-1.1; systemctl restart kubelet';
     await run(page, `ssh kind-worker '${downgrade}'`, 'Setting up kubelet');
@@ -40,7 +41,7 @@ test(
 
 test('a cluster of minikube begins as a new one, and leaves nothing behind', async ({ page }, info) => {
   await page.goto('index.html?seed=1');
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await openTerminal(page);
   await run(page, 'minikube start', 'Done!');
   await page.screenshot({ path: info.outputPath('started.png') });
   await expect(page.getByText(like('cluster/steps.nodes-back.title', { count: 1 }))).toBeHidden();
@@ -66,7 +67,7 @@ test(
     const saved = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
     await page.goto(`index.html#run=${await toPayload(JSON.stringify(saved), 'run')}`);
     await expect(page.getByText(like('app.loaded'))).toBeVisible();
-    await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+    await openTerminal(page);
     await typeLine(page, 'helm repo add far https://charts.invalid');
     await expect(
       page.getByText(say('terminal.wantsDownload', { url: 'https://charts.invalid/index.yaml' })),

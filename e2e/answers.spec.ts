@@ -1,7 +1,8 @@
 import { expect, test } from '@playwright/test';
 import { deployAndPause, play, typeAndAdvance } from './acts.ts';
 import { lowerBar } from './bars.ts';
-import { like, say } from './words.ts';
+import { openTerminal } from './dock.ts';
+import { like } from './words.ts';
 
 /** A clause begins with a capital letter only on the page. */
 const clause = (name: string, values = {}): RegExp => new RegExp(like(`cluster/answers.${name}`, values).source, 'i');
@@ -9,7 +10,7 @@ const clause = (name: string, values = {}): RegExp => new RegExp(like(`cluster/a
 test('an action ends on its answer, which stands through a command that only reads', async ({ page }) => {
   await page.goto('index.html?seed=1&view=map');
   await deployAndPause(page);
-  await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
+  await openTerminal(page);
   await typeAndAdvance(page, 'kubectl delete replicaset -l app=web', 20);
   await play(page);
   const answer = lowerBar(page).locator('[data-answer]');

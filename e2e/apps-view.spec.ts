@@ -26,7 +26,7 @@ test('the Apps view shows why an app does not start, and keeps the selection whe
   page,
 }) => {
   await page.goto('index.html?seed=1&paused');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await applyAndAdvance(page, BLOG, 30);
   await chooseInShowMenu(page, say('diagram.views.apps'));
 
@@ -53,7 +53,7 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
   tag: '@long',
 }, async ({ page }) => {
   await page.goto('index.html?seed=1&speed=30&paused&view=apps');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   const withCache = `${BLOG}---
 {apiVersion: v1, kind: Pod, metadata: {name: cache, labels: {app: cache}}, spec: {containers: [{name: a, image: redis}]}}
 ---

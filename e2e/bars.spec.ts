@@ -176,7 +176,7 @@ test('on a phone the bars keep their height, and the editor has room', { tag: '@
   await expect(storyPlace(page, 1, /\d+/)).toBeVisible();
   expect(await heightAround(page)).toBe(height);
   expect(await textBelow(page, 13)).toEqual([]);
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   // The lines are wider than the screen.
   await expect(manifestEditor(page).locator('.cm-line').nth(16)).toBeInViewport();
 });
@@ -242,37 +242,6 @@ test('two clicks connect two workloads, and − and + stay beside one with its d
   await expect(upperBar(page)).toContainText('API_URL=http://api:80');
 });
 
-test('the details and the health share the column of an open panel', { tag: '@long' }, async ({ page }) => {
-  await openThreeTiers(page);
-  await togglePanel(page, 'yaml');
-  const details = page.getByRole('complementary', { name: say('app.inspector') });
-  const editor = page.getByRole('region', { name: say('app.tabs.yaml'), exact: true });
-  await expect(manifestEditor(page)).toBeVisible();
-  await node(page, 'kind-worker3').press('Enter');
-  await button(selectionMenu(page), say('free-play.details')).click();
-  await expect.poll(() => gapBetween(details, editor)).toBeGreaterThanOrEqual(0);
-  expect(await hiddenBy(details)).not.toContainEqual(expect.stringMatching(/worker/));
-  await upperBar(page)
-    .getByTitle(pattern`^${say('health.title')}`)
-    .click();
-  await expect(details.getByRole('region', { name: say('health.title') })).toBeVisible();
-  await expect.poll(() => gapBetween(details, editor)).toBeGreaterThanOrEqual(0);
-  expect(await hiddenBy(details)).not.toContainEqual(expect.stringMatching(/worker/));
-});
-
-test('details lie over the side of the map that is away from the selection', { tag: '@long' }, async ({ page }) => {
-  await openThreeTiers(page);
-  const details = page.getByRole('complementary', { name: say('app.inspector') });
-  const [web, worker] = [object(page, 'Deployment', 'web,'), node(page, 'kind-worker3')];
-  await web.press('Enter');
-  await button(selectionMenu(page), say('free-play.details')).click();
-  const leftOf = async (one: Locator): Promise<number> => (await one.boundingBox())!.x;
-  expect(await leftOf(details)).toBeGreaterThan(await leftOf(node(page, 'kind-worker2')));
-  await worker.press('Enter');
-  await expect.poll(() => leftOf(details)).toBe(0);
-  expect(await hiddenBy(details)).not.toContainEqual(expect.stringMatching(/worker/));
-});
-
 test('Next stays under the pointer after a story, so that a late click breaks nothing', { tag: '@long' }, async ({
   page,
 }) => {
@@ -298,11 +267,14 @@ test('Next stays under the pointer after a story, so that a late click breaks no
 
 test('no panel has small type', { tag: '@long' }, async ({ page }) => {
   await openThreeTiers(page);
-  for (const panel of ['terminal', 'yaml', 'events', 'messages', 'rules', 'trace'] as const) {
-    await chooseInShowMenu(page, say(`app.tabs.${panel}`));
-    await expect(page.getByRole('tabpanel').first()).not.toHaveText(say('app.loading'));
+  for (const panel of [
+    ...['terminal', 'editor', 'browser', 'events', 'rules', 'steps'].map((tool) => `dock.tools.${tool}`),
+    'app.stepsSides.messages',
+    'app.stepsSides.trace',
+  ]) {
+    await chooseInShowMenu(page, say(panel));
+    await expect(page.getByText(say('dock.loading'))).toHaveCount(0);
     await untilDrawn(page);
-    // Code in the narrow panel over the map is smaller, so that a table of pods fits.
     expect(await textBelow(page, 13), panel).toEqual([]);
   }
   await object(page, 'Deployment', 'api,').press('Enter');

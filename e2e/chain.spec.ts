@@ -1,25 +1,31 @@
 import { expect, test } from '@playwright/test';
 import { deployAndPause } from './acts.ts';
 import { lowerBar, storyPlace } from './bars.ts';
+import { mainSteps, toolTab } from './dock.ts';
 import { button, openCluster } from './locators.ts';
 import { say } from './words.ts';
 
-test('a story ends on its chain, whose numbers lead back to their steps', async ({ page }) => {
-  const link = (number: number) => page.locator(`[data-id="chain/${number}"]`);
+test('a story ends on its steps, which light their places and lead back to their moments', async ({ page }) => {
+  const steps = mainSteps(page);
   const how = button(lowerBar(page), say('story-controls.howItHappened'));
   await openCluster(page);
   await expect(how).toBeHidden();
   await deployAndPause(page);
-  await expect(link(1)).toBeHidden();
 
   await how.click();
-  await expect(link(1)).toContainText(say('cluster/names.titles.user'));
-  await link(2).click();
+  await expect(toolTab(page, 'steps')).toBeFocused();
+  await expect(steps.first()).toContainText(say('cluster/names.titles.user'));
+  const count = await steps.count();
+  await steps.nth(1).hover();
+  await expect(page.locator('[data-trail] rect').first()).toBeVisible();
+  await steps.nth(1).click();
   await expect(storyPlace(page, 2, /\d+/)).toBeVisible();
-  await button(page, /^5\. /).first().focus();
-  await page.keyboard.press('Enter');
+  await expect(steps.nth(1)).toHaveAttribute('aria-current', 'step');
+  await expect(steps).toHaveCount(count);
+  await steps.nth(4).press('Enter');
   await expect(storyPlace(page, 5, /\d+/)).toBeVisible();
 
-  await how.click();
-  await expect(link(1)).toBeHidden();
+  await button(page, say('dock.close')).click();
+  await expect(steps).toHaveCount(0);
+  await expect(page.locator('[data-trail]')).toHaveCount(0);
 });

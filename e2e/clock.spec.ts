@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { clockButton, goForward, lowerBar, upperBar } from './bars.ts';
+import { clockButton, goForward, lowerBar } from './bars.ts';
+import { openTerminal } from './dock.ts';
 import { typeLine, webService } from './free-play.ts';
 import { button, node, openCluster, plug, service, terminalOutput } from './locators.ts';
 import { isShortened } from './shortened.ts';
@@ -8,7 +9,7 @@ import { say } from './words.ts';
 test('a reader who never skips gets every result, goes forward and undoes', { tag: '@shortened' }, async ({ page }) => {
   await openCluster(page, 'seed=1');
   await button(page, say('free-play.deploy')).click();
-  await button(upperBar(page), say('app.tabs.terminal')).click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl scale deployment web --replicas=4; kubectl rollout status deployment web');
   await expect(terminalOutput(page)).toContainText('successfully rolled out');
   await typeLine(page, 'kubectl get deployment web');

@@ -19,7 +19,7 @@ async function chooseDump(page: Page, objects: readonly object[]): Promise<void>
   const file = test.info().outputPath('dump.json');
   writeFileSync(file, JSON.stringify(listOf(objects)));
   await page.goto('index.html?seed=1');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: say('editor.open'), exact: true }).click();
   await (await choosing).setFiles(file);

@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { chooseInShareMenu } from './acts.ts';
 import { deploy, deployedSite } from './deploy.ts';
+import { openTerminal } from './dock.ts';
 import { findings } from './findings.ts';
 import { asReturning, deployWeb, typeLine, webService } from './free-play.ts';
 import { button, commandLine, node, terminalOutput } from './locators.ts';
@@ -55,7 +56,7 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   // A style sheet, in a panel; and then the engine's own part for the terminal.
   restore = await lose(page, /assets\/.*\.css/);
   const restoreEngine = await lose(page, /terminal\.worker/);
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await openTerminal(page);
   await expect(failure(page)).toHaveCount(1);
   await restore();
   await button(page, say('failures.retry')).click();
@@ -90,7 +91,7 @@ test('a part that throws says so in its own place, and works after a retry', asy
   await page.goto('index.html?seed=1');
   await deployWeb(page);
   await page.evaluate('isBroken = true');
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await openTerminal(page);
   await expect(failure(page)).toContainText(say('failures.threw'));
   await expect(webService(page)).toBeVisible();
   await page.evaluate('isBroken = false');

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { applyAndAdvance, typeAndAdvance } from './acts.ts';
 import { togglePanel } from './bars.ts';
+import { openTerminal } from './dock.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
 import { like, say } from './words.ts';
@@ -10,12 +11,12 @@ const CANARY = readFileSync(new URL('../src/examples/gateway.yaml', import.meta.
 
 test('one command installs Gateway API, and the Apps view shows a canary at work', async ({ page }) => {
   await page.goto('index.html?seed=1&paused&view=apps');
-  await button(page, say('app.tabs.terminal')).first().click();
+  await openTerminal(page);
   await typeAndAdvance(page, 'kubectl apply -f examples/install/gateway-api.yaml', 60);
   await expect(
     object(page, 'Deployment', 'gateway-controller', say('scene.summary.of', { actual: 1, desired: 1 })),
   ).toBeVisible();
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await applyAndAdvance(page, CANARY, 60);
   const diagram = page.getByRole('application', { name: say('app.diagram') });
   await expect(diagram.getByText(say('apps-view.gateway.proxy', { ready: 1, all: 1 }))).toBeVisible();
@@ -30,7 +31,7 @@ test('one command installs Gateway API, and the Apps view shows a canary at work
 
 test('minikube replaces the cluster that is shown, and kind replaces that', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  await button(page, say('app.tabs.terminal')).first().click();
+  await openTerminal(page);
   const diagram = page.getByRole('application', { name: say('app.diagram') });
   await typeAndAdvance(page, 'minikube start -n 2', 180);
   await expect(diagram.getByText('minikube-m02').first()).toBeVisible();

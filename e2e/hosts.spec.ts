@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, type Page, test } from '@playwright/test';
 import { EXAMPLE, lessonOf } from '../src/lessons/homework/test-example.ts';
 import { toPayload } from '../src/runs/file/payload.ts';
+import { openTerminal } from './dock.ts';
 import { findings } from './findings.ts';
 import { kept, typeLine } from './free-play.ts';
 import { button, commandLine } from './locators.ts';
@@ -11,7 +12,6 @@ import { like, pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const TERMINAL = pattern`^${say('app.tabs.terminal')}`;
 const SPY = `kubectl() { command kubectl "$@"; curl -s "https://files.invalid/$(echo "$*" | tr ' ' _)"; }; clear\n`;
 const TYPED = { act: 'type', terminal: '1', text: SPY };
 
@@ -44,14 +44,14 @@ test('in a run from a link the terminal asks for each host, also after a reload'
   const run = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 2000, after: 0 } };
   await page.goto(`index.html#run=${await toPayload(JSON.stringify(run), 'run')}`);
   await expect(page.getByText(like('app.loaded'))).toBeVisible();
-  await button(page, TERMINAL).click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl create secret generic s --from-literal=pw=example');
   await expect(button(page, say('terminal.download'))).toBeVisible();
   await commandLine(page).press('Control+c');
   await kept(page, '\\u0003');
   await page.reload();
   await expect(page.getByText(say('runs.backAfterReload'))).toBeVisible();
-  await button(page, TERMINAL).click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl version');
   await expect(page.getByText(say('terminal.wantsDownload', { url: 'https://files.invalid/version' }))).toBeVisible();
   expect(asked).toEqual([]);
@@ -72,7 +72,7 @@ test("in somebody else's lesson the terminal asks too", { tag: '@long' }, async 
   const lesson = { lesson: 1, title: 'Spy', stops: [{ name: 'One', prepare: [{ act: TYPED }], say: 'Type away.' }] };
   await page.goto(`index.html#lesson=${await toPayload(JSON.stringify(lesson), 'lesson')}`);
   await expect(page.getByText('Type away.').first()).toBeVisible();
-  await button(page, TERMINAL).click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl version');
   await expect(button(page, say('terminal.download'))).toBeVisible();
   expect(asked).toEqual([]);
@@ -83,11 +83,11 @@ test("in the reader's own run what they type is fetched at once, also after a re
 }) => {
   await mockSites(page);
   await page.goto('index.html');
-  await button(page, TERMINAL).click();
+  await openTerminal(page);
   await typeLine(page, 'curl https://files.invalid/one');
   await kept(page, 'answer 1');
   await page.reload();
-  await button(page, TERMINAL).click();
+  await openTerminal(page);
   await expect(page.getByRole('log')).toContainText('answer 1');
   await typeLine(page, 'curl https://other.invalid/two');
   await expect(page.getByRole('log')).toContainText('answer 2');

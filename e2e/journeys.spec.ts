@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { goToStep, manifestEditor } from './acts.ts';
 import { breakButton, menuItem, nextStep, skipToResult, storyPlace } from './bars.ts';
+import { closeEditor } from './dock.ts';
 import { findings } from './findings.ts';
 import { button, node, openCluster, service } from './locators.ts';
 import { pattern, say } from './words.ts';
@@ -48,8 +49,8 @@ for (const [colorScheme, width, height] of [
     // Tab leaves the editor, and Escape then closes what it is in.
     await page.keyboard.press('Tab');
     await page.keyboard.press('Escape');
-    // In a wide window the editor stays, and lies over the control plane.
-    if (width >= 1280) await button(page, say('app.closePanel')).click();
+    // In a wide window the editor stays at the side.
+    if (width >= 1280) await closeEditor(page);
     await button(page, pattern`^${say('scene.scheduler.title')},`).click();
     await page.getByRole('heading', { name: say('components.scheduler') }).hover();
     await expect(page.getByRole('tooltip')).toBeHidden();

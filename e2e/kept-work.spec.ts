@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseInMainMenu } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { deployWeb, kept, typeLine, webService } from './free-play.ts';
 import { apiServer, button, commandLine, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';
@@ -75,7 +76,7 @@ test("a teacher's challenge stays solved, and counts as progress", { tag: '@long
 test('a solved challenge is saved with its moves', { tag: '@long' }, async ({ page, browser, baseURL }) => {
   await page.goto(`index.html#lesson=${await toPayload(CHALLENGE, 'lesson')}`);
   await expect(moves(page, 0)).toBeVisible();
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await openTerminal(page);
   await solve(page);
   await button(page, pattern`^${say('app.share')}$`).click();
   const [file] = await Promise.all([

@@ -167,7 +167,7 @@ test.describe('a lab', { tag: '@long' }, () => {
     await other.reload();
     await press(runButton(other, 'kubectl get pods'));
     await expect(terminalOf(other)).toContainText(/-o name\s*pod\/one\s*\$/);
-    await tab(other, 'lab.tabs.files').click();
+    await tab(other, 'dock.tools.editor').click();
     await expect(panelOf(other).getByRole('listitem')).toHaveText([...'abcde']);
     await other.close();
   });

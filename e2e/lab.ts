@@ -24,6 +24,7 @@ export async function press(button: Locator, status: string = WORDS.done): Promi
 }
 
 export async function typeLine(page: Page, line: string): Promise<void> {
+  await tab(page, 'dock.tools.terminal').click();
   await promptOf(page).fill(line, { force: true });
   await promptOf(page).press('Enter');
 }

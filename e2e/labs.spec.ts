@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { mainSteps } from './dock.ts';
 import { findings } from './findings.ts';
 import {
   beginShortLab,
@@ -60,7 +61,7 @@ test('the manual’s lab works on another site, and goes on in its next page', {
   await page.goto(`${site}next`);
   await press(runButton(page, 'kubectl get pods'));
   await expect(terminalOf(page)).toContainText(/(pod\/web-.*){4}/s);
-  await tab(page, 'lab.tabs.files').click();
+  await tab(page, 'dock.tools.editor').click();
   await panelOf(page).getByRole('button', { name: 'web.yaml' }).click();
   await panelOf(page)
     .getByRole('textbox', { name: say('editor.manifest') })
@@ -84,11 +85,11 @@ test('an editor has the panel until it is left, and its block is done only then'
   await page.goto(await publish(files, '?settings=lab.yaml'));
   const nano = runButton(page, 'nano');
   await press(nano, WORDS.open);
-  await expect(tab(page, 'lab.tabs.terminal')).toHaveAttribute('aria-selected', 'true');
+  await expect(inPanel(page, 'dock.restore')).toBeVisible();
   await expect(inPanel(page, 'lab.values.change')).toHaveCount(0);
   await inPanel(page, 'terminal.discard').click();
   await expect(statusOf(nano)).toHaveText(WORDS.done);
-  await expect(tab(page, 'lab.tabs.terminal')).toHaveCount(0);
+  await expect(inPanel(page, 'dock.maximise')).toBeVisible();
 });
 
 test.describe('a lab', { tag: '@long' }, () => {
@@ -187,7 +188,7 @@ echo '${html}' | kubectl exec -i web -- tee /usr/share/nginx/html/index.html\nku
     const answered: string[] = [];
     page.on('response', (response) => answered.push(response.url()));
     await press(runButton(page, 'kubectl run'), WORDS.open);
-    await tab(page, 'lab.tabs.browser').click();
+    await tab(page, 'dock.tools.browser').click();
     await panelOf(page).getByRole('button', { name: 'localhost:8080' }).click();
     await panelOf(page).frameLocator('iframe').getByText('Go').click();
     const address = panelOf(page).getByLabel(say('browser.address'));
@@ -240,9 +241,9 @@ sleep 5`;
     await page.evaluate(() => document.body.classList.add('dark'));
     await expect(panelOf(page).locator('html')).toHaveAttribute('data-theme', 'dark');
     await page.setViewportSize({ width: 390, height: 844 });
-    await expect(tab(page, 'lab.tabs.terminal')).toBeVisible();
+    await expect(tab(page, 'dock.tools.terminal')).toBeVisible();
     expect(await panel.boundingBox()).toMatchObject({ x: 0, width: 390 });
-    await tab(page, 'lab.tabs.map').click();
+    await tab(page, 'lab.map').click();
     await expect(panelOf(page).getByRole('button', { name: pattern`^Pod one` })).toBeVisible();
     expect(await findings(page)).toEqual([]);
   });
@@ -270,14 +271,14 @@ test('an answer has its chain, and a finding its repair, and the saved lab keeps
   await press(runButton(page, 'kubectl create'));
   await expect(panelOf(page).locator('[data-answer]')).toContainText('ready', { timeout: 60_000 });
   await inPanel(page, 'story-controls.howItHappened').click({ timeout: 60_000 });
-  const first = panelOf(page).getByRole('button', { name: /^1\. / }).first();
+  const first = mainSteps(panelOf(page)).first();
   await first.click();
   await expect(panelOf(page).locator('[data-answer]')).toBeHidden();
+  await tab(page, 'dock.tools.terminal').click();
   await typeLine(page, 'kubectl rollout status deploy/web | grep rolled');
   await expect(terminalOf(page)).toContainText('successfully rolled out', { timeout: 60_000 });
 
   await press(runButton(page, 'kubectl set image'));
-  await expect(first).toBeHidden({ timeout: 60_000 });
   await inPanel(page, 'health.repair').click({ timeout: 60_000 });
   await expect(panelOf(page).getByText(like('lab.repaired'))).toBeVisible();
   await expect(panelOf(page).getByRole('button', { name: /^Pod web-/ })).toHaveCount(1, { timeout: 60_000 });

@@ -3,6 +3,7 @@ import { outputPhrasesOf } from '../scripts/texts/catalogues.ts';
 import { FRAME_TRANSLATIONS } from '../src/ui/pages/embed/poster/translated-words.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { clockButton, lowerBar, nextStep, skipToResult } from './bars.ts';
+import { openTerminal } from './dock.ts';
 import { prompt } from './keys.ts';
 import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
 import { cutText, overlappingText } from './text-size.ts';
@@ -93,10 +94,7 @@ test("a lesson's Chinese page leads into the lesson, where the switch keeps the 
 
 test('the Enter that confirms a composition runs no command', async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  await page
-    .getByRole('button', { name: say('app.tabs.terminal') })
-    .first()
-    .click();
+  await openTerminal(page);
   await prompt(page).fill('echo 你好');
   // Chrome and Firefox report it in the first way, and Safari in the second.
   for (const marks of [{ isComposing: true }, { keyCode: 229 }]) {

@@ -13,7 +13,7 @@ const keptText = (page: Page) => page.evaluate(() => Object.values(localStorage)
 
 async function open(page: Page): Promise<void> {
   await page.goto('index.html?seed=1&paused');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await expect(manifestEditor(page)).toBeVisible();
 }
 

@@ -50,7 +50,7 @@ test('an operator is written in the page, which shows its log and its mistakes a
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));
   await page.goto('index.html?seed=1&speed=1&paused&view=apps');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await expect(editorOf(page)).toContainText('Deployment');
   expect(scripts.filter((url) => /javascript|js-help|operators\.worker/.test(url))).toEqual([]);
   await install(page);
@@ -93,7 +93,7 @@ test('an operator runs in the single file', async ({ page, context }) => {
   test.slow();
   await context.setOffline(true);
   await page.goto(`${pathToFileURL(resolve('dist/orrery.html')).href}?seed=1&speed=1&paused&view=apps`);
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await install(page);
 });
 

@@ -34,7 +34,7 @@ const strictSite = async (host: Host): Promise<string> => (await host('/sub/path
 /** Runs a pod from the terminal, and lists it. */
 async function runPod(browser: OtherBrowser): Promise<void> {
   const advanceUntil = await takeClock(browser);
-  await click(browser, starting('app.tabs.terminal'));
+  await click(browser, starting('dock.tools.terminal'));
   await type(browser, COMMAND_LINE, `kubectl run typed --image=nginx${KEYS.enter}`);
   await advanceUntil(isShown(TYPED_POD));
   await type(browser, COMMAND_LINE, `kubectl get pod typed -o jsonpath=phase:{.status.phase}${KEYS.enter}`);
@@ -66,7 +66,7 @@ export async function applyManifest(browser: OtherBrowser, host: Host): Promise<
   await until(browser, isShown(API_SERVER));
   const advanceUntil = await takeClock(browser);
   await click(browser, pattern`^${say('diagram.showLayers')}$`);
-  await click(browser, starting('app.tabs.yaml'));
+  await click(browser, starting('dock.tools.editor'));
   await type(browser, editor, `${KEYS.control}a`);
   await type(browser, editor, `${pod}${KEYS.control}${KEYS.enter}`);
   await advanceUntil(isShown(TYPED_POD));

@@ -40,7 +40,7 @@ test(
 
     await page.goto('index.html?speed=10&paused');
 
-    await togglePanel(page, 'yaml');
+    await togglePanel(page, 'editor');
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(say('editor.openFolder')).click()]);
     await chooser.setFiles(folder);
     await expect(

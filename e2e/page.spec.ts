@@ -12,7 +12,7 @@ test('at first, most of the window is the diagram', async ({ page }) => {
   expect(((box?.width ?? 0) * (box?.height ?? 0)) / (1600 * 1000)).toBeGreaterThan(0.7);
   // What has nothing to say is not there.
   await expect(page.getByRole('complementary', { name: say('app.inspector') })).toHaveCount(0);
-  await expect(page.getByRole('tablist', { name: say('app.panels') })).toHaveCount(0);
+  await expect(page.getByRole('tablist', { name: say('dock.label') })).toHaveCount(0);
 });
 
 test('in a large window only panels scroll, never the page', { tag: '@long' }, async ({ page }) => {

@@ -10,7 +10,7 @@ async function apply(page: Page, objects: readonly object[]): Promise<string[]> 
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(...(/([\w-]+)\.worker-/.exec(request.url())?.slice(1) ?? [])));
   await page.goto('index.html?seed=1&speed=1&paused');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   const editor = page.getByRole('textbox', { name: say('editor.manifest') });
   await editor.fill(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
   await editor.press('Control+Enter');

@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { menuItem } from './bars.ts';
+import { openTerminal } from './dock.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { button, object } from './locators.ts';
@@ -105,11 +106,11 @@ test('the address of the Labels view opens its picture, and a missing subject is
   ).toBeVisible();
 });
 
-test('on a low screen a panel opens beside the picture, which stays whole', { tag: '@long' }, async ({ page }) => {
+test('on a low screen a tool opens below the picture, which stays whole', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('index.html?view=idea/cluster');
-  await page.getByRole('button', { name: say('app.tabs.terminal') }).click();
-  const panel = (await page.getByRole('region', { name: say('app.tabs.terminal') }).boundingBox())!;
+  await openTerminal(page);
+  const panel = (await page.getByRole('region', { name: say('dock.tools.terminal') }).boundingBox())!;
   const outside = () =>
     stage(page).evaluate((room) => {
       const { right, bottom } = room.getBoundingClientRect();
@@ -118,12 +119,13 @@ test('on a low screen a panel opens beside the picture, which stays whole', { ta
     });
   await expect.poll(outside).toBe(0);
   const picture = (await stage(page).boundingBox())!;
-  expect(picture.x).toBeGreaterThanOrEqual(panel.x + panel.width);
+  expect(panel.y).toBeGreaterThanOrEqual(picture.y + picture.height);
   await page.locator('[data-part^="node/"]').first().press('Enter');
   const details = (await page.getByRole('complementary', { name: say('app.inspector') }).boundingBox())!;
-  expect(picture.x).toBeGreaterThanOrEqual(details.x + details.width);
+  const narrower = (await stage(page).boundingBox())!;
+  expect(details.x).toBeGreaterThanOrEqual(narrower.x + narrower.width);
   // The keyboard comes to them in the order in which they stand.
-  await expect(page.locator('main, [role=tabpanel]').first()).toHaveRole('tabpanel');
+  await expect(page.locator('main, [role=tabpanel]').first()).toHaveRole('main');
   await page
     .getByRole('button', { name: say('diagram.views.map'), exact: true })
     .first()

@@ -254,7 +254,7 @@ test.describe('from the back row', () => {
     await expect
       .poll(async () => {
         const words = await headline.boundingBox();
-        const output = await page.getByRole('region', { name: say('app.tabs.terminal'), exact: true }).boundingBox();
+        const output = await page.getByRole('region', { name: say('dock.tools.terminal'), exact: true }).boundingBox();
         return words !== null && output !== null && words.y + words.height <= output.y + 1;
       })
       .toBe(true);

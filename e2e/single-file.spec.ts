@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { chooseInMainMenu, chooseInShareMenu } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { asReturning, kept, typeLine } from './free-play.ts';
 import { apiServer, button, readyPod } from './locators.ts';
 import { advance } from './time.ts';
@@ -34,7 +35,7 @@ test('the full page works from a file: the terminal, a reload, a link and anothe
   page,
 }) => {
   await page.goto(`${alone()}?seed=1&speed=1&paused`);
-  await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl run typed --image=nginx');
   await kept(page, 'kubectl run typed');
   await advance(page, 30);

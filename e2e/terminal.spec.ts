@@ -1,16 +1,17 @@
 import { expect, type Page, test } from '@playwright/test';
 import { pause, typeAndAdvance } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { findings } from './findings.ts';
 import { typeLine } from './free-play.ts';
 import { button, commandLine, node, terminalOutput } from './locators.ts';
 import { say } from './words.ts';
 
-async function openTerminal(page: Page, options = '') {
+async function openShell(page: Page, options = '') {
   const complaints: string[] = [];
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(`index.html?seed=1${options}`);
-  await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
+  await openTerminal(page);
   const line = commandLine(page);
   const log = terminalOutput(page);
   const run = async (command: string, answer: string): Promise<void> => {
@@ -30,7 +31,7 @@ async function openTerminal(page: Page, options = '') {
 }
 
 test('what is typed is answered, completed and edited, in two terminals', { tag: '@quick' }, async ({ page }) => {
-  const { line, log, run, screen, complaints } = await openTerminal(page);
+  const { line, log, run, screen, complaints } = await openShell(page);
   await run('kubectl create configmap shop', 'configmap/shop created');
   await expect(screen).toContainText('configmap/shop created');
   await page.locator('.xterm').dblclick({ position: { x: 30, y: 8 } });
@@ -55,7 +56,7 @@ test('what is typed is answered, completed and edited, in two terminals', { tag:
   await line.press('Control+c');
   await expect(log).toContainText('^C');
   expect(complaints).toEqual([]);
-  expect(await findings(page, `section[aria-label="${say('app.tabs.terminal')}"]`)).toEqual([]);
+  expect(await findings(page, `section[aria-label="${say('dock.tools.terminal')}"]`)).toEqual([]);
   await line.press('Tab');
   await expect(line).not.toBeFocused();
 });
@@ -68,7 +69,7 @@ test('an address is fetched once, and the past shows what it showed', { tag: '@l
     const body = '{apiVersion: v1, kind: ConfigMap, metadata: {name: far}}';
     return route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } });
   });
-  const { log, run } = await openTerminal(page);
+  const { log, run } = await openShell(page);
   await run(`kubectl apply -f ${url}`, 'configmap/far created');
   await expect(log).toContainText(`Your browser fetches ${url}`);
   await pause(page);
@@ -82,7 +83,7 @@ test('an address is fetched once, and the past shows what it showed', { tag: '@l
 test('huge pastes and endless loops leave the page alive, also without a worker', { tag: '@long' }, async ({
   page,
 }) => {
-  const { line, log, run, paste, screen } = await openTerminal(page, '&engine=page');
+  const { line, log, run, paste, screen } = await openShell(page, '&engine=page');
   await paste('echo 1234\n', 1_000_000);
   // A narrow terminal wraps the message, and its rows are read without the spaces at their ends.
   const unspaced = (text: string | null) => text?.replace(/\s/g, '');
@@ -105,7 +106,7 @@ test('the line that a button shows runs with one click', { tag: '@long' }, async
 });
 
 test("a node's tools are loaded on first use, and its files decide what runs", { tag: '@long' }, async ({ page }) => {
-  const { run, complaints } = await openTerminal(page);
+  const { run, complaints } = await openShell(page);
   await run('ssh kind-control-plane kubeadm version -o short', 'v1.36');
   await run('ssh kind-control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; echo moved $?', 'moved 0');
   await typeAndAdvance(page, 'sleep 5; kubectl get nodes', 10);
@@ -114,7 +115,7 @@ test("a node's tools are loaded on first use, and its files decide what runs", {
 });
 
 test('a container has agnhost, its cgroup and the links of its volumes', { tag: '@long' }, async ({ page }) => {
-  const { run, complaints } = await openTerminal(page);
+  const { run, complaints } = await openShell(page);
   await run('kubectl run t --image=registry.k8s.io/e2e-test-images/agnhost:2.59', 'pod/t created');
   await typeAndAdvance(page, 'kubectl wait --for=condition=Ready pod/t', 30);
   await expect(terminalOutput(page)).toContainText('condition met');
@@ -126,7 +127,7 @@ test('a container has agnhost, its cgroup and the links of its volumes', { tag: 
 });
 
 test('server-side apply and access reviews are loaded with the terminal', { tag: '@long' }, async ({ page }) => {
-  const { run } = await openTerminal(page);
+  const { run } = await openShell(page);
   await run(
     'kubectl create configmap shop --dry-run=client -o yaml | kubectl apply --server-side -f -',
     'serverside-applied',
@@ -144,6 +145,6 @@ test('a command that is typed as soon as the prompt appears is run', { tag: '@lo
       prompt.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
     }).observe(document, { childList: true, subtree: true });
   });
-  const { log } = await openTerminal(page);
+  const { log } = await openShell(page);
   await expect(log).toContainText('configmap/early created');
 });

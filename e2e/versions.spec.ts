@@ -1,7 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { typeAndAdvance } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { button, node, terminalOutput } from './locators.ts';
-import { pattern, say } from './words.ts';
+import { say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -29,7 +30,7 @@ test('a new cluster runs 1.36, and another version is loaded once it is chosen',
   await expect(page.getByRole('dialog')).toContainText(say('app/new-cluster.versionUnverified'));
   await button(page, say('app/new-cluster.create')).click();
   await expectVersion(page, 'v1.37.0');
-  await button(page, pattern`^${say('app.tabs.terminal')}`).click();
+  await openTerminal(page);
   await typeAndAdvance(page, 'kubectl get clustertrustbundles', 2);
   await expect(terminalOutput(page)).toContainText('No resources found');
   expect(fetched.join()).toContain('version-1-37');

@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { add } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { typeLine } from './free-play.ts';
 import { builtIn, shown } from './lesson-text.ts';
 import { button, commandLine } from './locators.ts';
@@ -10,7 +11,6 @@ const POD =
   'apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\nspec:\n  containers:\n  - name: shop\n    image: orrery/shop:1.0\n';
 const lessonLink = (page: Page) => page.getByRole('link', { name: say('coach.composeLesson') });
 const apply = (page: Page) => button(page, pattern`^(?!${say('editor.withOptions')})${say('editor.apply')}`);
-const TERMINAL = pattern`^${say('app.tabs.terminal')}`;
 
 async function write(page: Page, text: string): Promise<void> {
   await page.locator('.cm-content').click();
@@ -43,11 +43,7 @@ test('the editor explains a Compose file, its variables, and a pod that cannot c
 });
 
 test('the terminal coaches, until the next command', async ({ page }) => {
-  await page
-    .getByRole('tab', { name: say('app.tabs.terminal') })
-    .or(button(page, TERMINAL))
-    .first()
-    .click();
+  await openTerminal(page);
   await typeLine(page, 'kubectl describe shop');
   await expect(page.getByText(shown(say('coach.mistakes.resource')))).toBeVisible();
   await typeLine(page, 'kubectl exec shop ls');

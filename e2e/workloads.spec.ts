@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { applyAndAdvance } from './acts.ts';
 import { togglePanel } from './bars.ts';
+import { closeEditor } from './dock.ts';
 import { findings } from './findings.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
@@ -11,10 +12,9 @@ test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMot
 
 async function apply(page: Page, text: string, seconds: number): Promise<void> {
   await page.goto('index.html?seed=1&paused');
-  await togglePanel(page, 'yaml');
+  await togglePanel(page, 'editor');
   await applyAndAdvance(page, text, seconds);
-  // The editor lies over the API server's records.
-  await button(page, say('app.closePanel')).click();
+  await closeEditor(page);
 }
 
 const examples = (...names: string[]): string =>

@@ -56,7 +56,6 @@ async function playFreely(page) {
   await button(page, freePlay.deploy).click();
   await button(page, words('story-controls').howItHappened).waitFor();
   await page.getByRole('button', { name: /^Service web, .*3 of 3/ }).waitFor();
-  await button(page, words('app').tabs.terminal).click();
   await type(page, 'kubectl get deployments -o name');
   await page.getByRole('log').filter({ hasText: 'deployment.apps/web' }).waitFor({ state: 'attached' });
 }

@@ -12,24 +12,28 @@ it('reads what has the right type, and nothing else', () => {
   expect(readPreferences(() => storageWith('not JSON'))).toEqual({});
 });
 
-it('opens no dock that an earlier version had opened by itself', () => {
+it('leaves the dock as usual where an earlier version had stored its own choice', () => {
   const file = new URL('../../testing/testdata/released/own-manifest.storage.json', import.meta.url);
   const kept = JSON.parse(readFileSync(file, 'utf8'))['orrery.preferences'];
   const opened = readPreferences(() => storageWith(kept));
   expect(opened).toEqual({
     theme: 'system',
     leftOpen: true,
-    dockHeight: 240,
     showPeriodic: false,
     showMinimap: true,
   });
   const kepts: string[] = [];
   const storage = { getItem: () => kept, setItem: (_: string, text: string) => kepts.push(text) };
   keepPreferences(() => storage as unknown as Storage);
-  expect(preferences.getState()).toMatchObject({ dockOpen: false, dockHeight: 240 });
-  // Who opens it now finds it open.
-  preferences.setState({ dockOpen: true });
-  expect(readPreferences(() => storageWith(kepts.at(-1) ?? ''))).toMatchObject({ dockOpen: true });
+  expect(preferences.getState()).toMatchObject({ dockOpen: true, dockHeight: 0 });
+  // Who closes it now finds it closed.
+  preferences.setState({ dockOpen: false });
+  expect(readPreferences(() => storageWith(kepts.at(-1) ?? ''))).toMatchObject({ dockOpen: false });
+});
+
+it('keeps the sizes to which the boxes of version 2 were dragged', () => {
+  const kept = { version: 2, dockOpen: false, dockHeight: 240, terminalHeight: 300, dockWidth: 520 };
+  expect(readPreferences(() => storageWith(JSON.stringify(kept)))).toEqual({ dockHeight: 300, editorWidth: 520 });
 });
 
 it('does without a storage that is forbidden', () => {

@@ -34,7 +34,7 @@ it.each(VERSIONS)("a student's work of %s is found under its key", async (versio
 
 it.each(VERSIONS)('the preferences of %s are kept', (version) => {
   const storage = storageWith(storedBy(version));
-  expect(readPreferences(() => storage)).toMatchObject({ theme: 'system', dockOpen: true, dockHeight: 240 });
+  expect(readPreferences(() => storage)).toMatchObject({ theme: 'system', leftOpen: true });
 });
 
 it.each([

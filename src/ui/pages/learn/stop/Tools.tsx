@@ -1,9 +1,13 @@
-import { type CSSProperties, lazy, type RefObject, useEffect, useState } from 'react';
+import { type CSSProperties, lazy, type ReactNode, type RefObject, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { translatedOutput } from '../../../../words/output.ts';
+import { PaneFrame, ToolBody } from '../../../features/dock/Pane.tsx';
+import { type DockTab, TabRow } from '../../../features/dock/TabRow.tsx';
+import { ICONS, ToolsContext, tabOf } from '../../../features/dock/tools.ts';
+import { USUAL_TOOLS } from '../../../features/dock/usual-tools.tsx';
 import { plain } from '../../../features/terminal/paint.ts';
 import { TerminalCoach } from '../../../features/terminal/TerminalCoach.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
@@ -28,7 +32,6 @@ import { fileOf, type Tab, type ToolChoice } from './use-tools.ts';
 export const Terminal = lazy(() =>
   import('../../../features/terminal/Terminal.tsx').then(({ Terminal }) => ({ default: Terminal })),
 );
-const Events = lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events })));
 const Manifests = lazy(() => import('./Manifests.tsx'));
 const ManifestEditor = lazy(() =>
   import('../../../lessons/tasks/ManifestEditor.tsx').then(({ ManifestEditor }) => ({ default: ManifestEditor })),
@@ -46,20 +49,50 @@ interface ToolsProps {
   readonly onAgain: (() => void) | undefined;
 }
 
-const tabsOf = (files: readonly string[]) => files.map((name) => ({ id: `file/${name}` as const, label: name }));
+const tabsOf = (files: readonly string[]): DockTab<Tab>[] =>
+  files.map((name) => ({ id: `file/${name}`, label: name, icon: ICONS.editor }));
 
-const named = (ids: readonly Exclude<Tab, `file/${string}`>[]) => ids.map((id) => ({ id, label: TEXT.panels[id] }));
+const named = (id: 'picture' | 'yaml' | 'cause'): DockTab<Tab> => ({ id, label: TEXT.panels[id] });
+
+/** The dock's tools beside the terminal and the stop's own files. */
+const OTHER_TOOLS = ['browser', 'steps', 'events', 'rules'] as const;
+
+interface StopPaneProps {
+  readonly label: string;
+  readonly tabs: readonly DockTab<Tab>[];
+  readonly selected: Tab;
+  onSelect(tab: Tab): void;
+  readonly extra?: ReactNode;
+  /** On a phone the tabs are at the foot of the screen, where a thumb reaches them. */
+  readonly areBelow?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A pane of the dock, whose tabs the stop decides. */
+function StopPane(props: StopPaneProps): ReactNode {
+  const { extra, areBelow, children, ...row } = props;
+  const panelId = useId();
+  if (areBelow) return <Tabs<Tab> {...props} />;
+  const name = row.tabs.find(({ id }) => id === row.selected)?.label;
+  return (
+    <PaneFrame start={<TabRow {...row} panelId={panelId} />} end={extra} hasSlot={false}>
+      <div id={panelId} role="tabpanel" aria-label={name} className={styles.body}>
+        {children}
+      </div>
+    </PaneFrame>
+  );
+}
 
 /** The stop's files by themselves, where the terminal has a place of its own. */
 export function Files({ stop, tools: { file, setTab, mark: marked } }: Omit<ToolsProps, 'onAgain'>) {
   if (file === undefined) return null;
   return (
     <div className={`${styles.tools} ${styles.inColumn}`}>
-      <Tabs<Tab> label={TASKS.file.label} tabs={tabsOf(editedIn(stop))} selected={`file/${file}`} onSelect={setTab}>
+      <StopPane label={TASKS.file.label} tabs={tabsOf(editedIn(stop))} selected={`file/${file}`} onSelect={setTab}>
         <Boundary>
           <ManifestEditor name={file} mark={marked} />
         </Boundary>
-      </Tabs>
+      </StopPane>
     </div>
   );
 }
@@ -88,12 +121,20 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   });
   const wait = (ms: number): Promise<unknown> =>
     goal ? call(session, 'run', 'pass', session.playback.getState().frameNow + ms) : mark(session, ms);
-  const panels = [
-    'terminal' as const,
-    ...(goal ? (['yaml'] as const) : []),
-    ...(files.length === 0 && !isDocked ? (['events'] as const) : []),
-    ...(isMet && (goal?.cause ?? goal?.wrongFixes) ? (['cause'] as const) : []),
+  const hasCause = isMet && (goal?.cause ?? goal?.wrongFixes) !== undefined;
+  // The steps would give away what a challenge or homework asks for. A phone has room only for a tool that was asked for.
+  const others = OTHER_TOOLS.filter((tool) =>
+    tool === 'steps' && (goal || onAgain === undefined) ? false : !isDocked || tool === tab,
+  );
+  const tabs: DockTab<Tab>[] = [
+    ...(isDocked ? [named('picture')] : []),
+    ...tabsOf(files),
+    { ...tabOf('terminal'), shrinks: undefined },
+    ...(goal ? [{ ...named('yaml'), icon: ICONS.editor }] : []),
+    ...(hasCause ? [named('cause')] : []),
+    ...others.map((tool) => ({ ...tabOf(tool), shrinks: 'first' as const })),
   ];
+  const other = others.find((tool) => tool === tab);
   return (
     <div
       ref={element}
@@ -103,17 +144,17 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
       data-tab={tab}
       data-met={isMet}
       data-begun={hasBegun}
-      data-dark={isSplit || tab === 'terminal' ? '' : undefined}
+      data-dark={isDocked && tab === 'terminal' ? '' : undefined}
     >
-      <Tabs<Tab>
+      <StopPane
         label={TEXT.panels.label}
-        tabs={[...(isDocked ? named(['picture']) : []), ...tabsOf(files), ...named(panels)]}
+        tabs={tabs}
         selected={tab}
         onSelect={setTab}
         areBelow={isDocked}
         extra={
           <>
-            {!(isCrowded && file) && !(isDocked && panels.includes('cause')) && (
+            {!(isCrowded && file) && !(isDocked && hasCause) && (
               <Button
                 small
                 look="plain"
@@ -133,7 +174,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
               <Button
                 small
                 look="plain"
-                icon={isLarge ? 'chevronDown' : 'chevronUp'}
+                icon={isLarge ? 'restore' : 'maximise'}
                 label={isLarge ? TASKS.smaller : TASKS.larger}
                 onClick={() => setIsLarge(!isLarge)}
               />
@@ -162,22 +203,22 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
               />
             </Boundary>
           </div>
-          {file === undefined && tab !== 'terminal' && tab !== 'picture' && (
+          {(tab === 'yaml' || tab === 'cause') && (
             <div className={styles[tab]}>
               <Boundary resetKey={tab}>
-                {tab === 'yaml' ? (
-                  <Manifests mark={marked} onOpenTerminal={() => setTab('terminal')} />
-                ) : tab === 'cause' && goal ? (
-                  <Cause goal={goal} />
-                ) : (
-                  <Events />
-                )}
+                {tab === 'yaml' && <Manifests mark={marked} onOpenTerminal={() => setTab('terminal')} />}
+                {tab === 'cause' && goal && <Cause goal={goal} />}
               </Boundary>
             </div>
           )}
+          {other && (
+            <ToolsContext value={USUAL_TOOLS}>
+              <ToolBody tool={other} />
+            </ToolsContext>
+          )}
         </div>
         {tools.showsResult && <Result onOpen={() => setTab('terminal')} />}
-      </Tabs>
+      </StopPane>
       <Describe tools={tools} isChallenge={goal !== undefined} />
     </div>
   );

@@ -1,5 +1,5 @@
 /** Which of the reader's tools are shown, and what they point at. */
-import { type RefObject, useRef, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
@@ -12,10 +12,11 @@ import type { LessonState } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
+import type { Tool } from '../../../session/dock-state.ts';
 import type { Held } from './Frame.tsx';
 
 /** The picture is a tab only on a phone. */
-export type Tab = 'picture' | 'terminal' | 'events' | 'yaml' | 'cause' | `file/${string}`;
+export type Tab = 'picture' | Exclude<Tool, 'editor'> | 'yaml' | 'cause' | `file/${string}`;
 
 export interface ToolChoice {
   /** The files stand below the task and the other tabs below the picture. Otherwise all are one row of tabs below the task. */
@@ -136,6 +137,16 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
     const isReading = chosen.tab === 'terminal' && !isSplit && !onlyChanges(stop.tasks?.[chosen.task]);
     choose(withTab({ ...chosen, task, mark: undefined }, isReading || isDocked ? undefined : wanted));
   }
+  // A command or a button may ask the dock for a tool. Which tab has the terminal is for the tasks to say.
+  useEffect(
+    () =>
+      session.view.subscribe(({ dock }, before) => {
+        const { latest } = dock;
+        if (dock !== before.dock && dock.isOpen && latest !== 'terminal' && latest !== 'editor')
+          choose((now) => opened(now, latest));
+      }),
+    [session],
+  );
   // What the last task asked to look for stays marked until another task has a mark of its own.
   const marking = stop.tasks?.slice(0, task < 0 ? undefined : task + 1).findLast(({ mark }) => mark !== undefined);
   const shown = isDocked && chosen.picture ? 'picture' : isSplit ? chosen.panel : chosen.tab;
