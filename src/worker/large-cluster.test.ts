@@ -169,12 +169,12 @@ it('the map calls no healthy node silent, and counts the silence of a dead zone 
   const page = new Page();
   const news = (): string => {
     const { boxes } = fleetView(page.mirror, {}, { width: 1440, height: 750 });
-    return textOf(boxes.filter(({ id }) => id === 'nodes-title'));
+    return textOf(boxes.filter(({ id }) => id === 'nodes-title' || id.startsWith('records/nodes/')));
   };
   page.send(create(LARGE));
   page.pass(240_000);
-  expect(news()).toBe('Nodes');
+  expect(news()).toMatch(/^Nodes \d+ Ready$/);
   page.send({ type: 'input', id: 2, input: { act: 'inject', fault: { kind: 'zone-outage', target: 'b' } } });
   page.pass(15_000);
-  expect(news()).toMatch(/^17 nodes silent for up to (1[5-9]|2\d) of 50 s$/);
+  expect(news()).toMatch(/^Nodes 17 nodes silent for up to (1[5-9]|2\d) of 50 s$/);
 });

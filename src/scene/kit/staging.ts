@@ -85,8 +85,6 @@ export interface Surroundings {
   readonly isSteady?: boolean;
   /** An editor or a terminal is open below it. */
   readonly hasPanel?: boolean;
-  /** A panel has taken this height from its foot. The map's columns stand as they would without it. */
-  readonly covered?: number;
   /** A shared room is larger than a phone's, and about as tall as it is wide. `pictureView` finds this out. */
   readonly isSquare?: boolean;
 }

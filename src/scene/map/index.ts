@@ -14,7 +14,7 @@ import { type Contents, contentsOf, type Wanted } from './contents/index.ts';
 import { drawMap, FILLING } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
 import { type Part, partsOfLayers } from './parts.ts';
-import { NARROW_SHEET, scaleFor, type TypeSizes, typeSizesFor, uncovered } from './scale.ts';
+import { NARROW_SHEET, scaleFor, type TypeSizes, typeSizesFor } from './scale.ts';
 import { tableOf } from './table.ts';
 
 /** The map at one of its addresses. They differ in the layers that are on at first. */
@@ -69,15 +69,14 @@ export function sceneOfContents(
   type: TypeSizes,
   addMore?: (map: MapDrawing) => void,
 ): Scene {
-  const whole = uncovered(sheet.focus, room);
-  const scale = scaleFor(whole, type, {
+  const scale = scaleFor(room, type, {
     parts: contents.parts,
     rows: contents.plannedRows,
     nodes: contents.nodes.length,
   });
   sheet.width = Math.floor(room.width / scale);
   sheet.height = Math.floor(room.height / scale);
-  const map = drawMap(sheet, contents, { ...FILLING, fullHeight: Math.floor(whole.height / scale) });
+  const map = drawMap(sheet, contents, { ...FILLING, fullHeight: sheet.height });
   addMore?.(map);
   if (!sheet.focus.isLive) drawBeads(sheet);
   // Centred in a room that is a pixel too high, it would move with the room's height.

@@ -19,12 +19,6 @@ export const NARROW_SHEET = 720;
 /** A lesson's map has few things, and grows into its room. */
 const MOST = 21;
 
-/** The room as it is without a panel below it. */
-export const uncovered = (focus: Focus, room: Size): Size => ({
-  ...room,
-  height: room.height + (roomAround(focus).covered ?? 0),
-});
-
 /** In free play, the map's type is the page's, with which the stage enlarges it. A larger room shows more. */
 export function typeSizesFor(focus: Focus, room: Size): TypeSizes {
   if (isFar(focus)) return { least: leastTypeFor(focus, room), most: MOST };

@@ -14,6 +14,7 @@ import { textOf } from '../../testing/scenes/flaws.ts';
 import { inEachLanguage } from '../../testing/scenes/languages.ts';
 import { anySituation, momentsOf } from '../../testing/scenes/situations.ts';
 import { workloadShortOfPods } from '../health/shortfall.ts';
+import { TYPE } from '../kit/scales.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { pictureView } from '../kit/sheet/frame.ts';
 import { mapAt } from './index.ts';
@@ -102,7 +103,7 @@ it.each(
       const sizes = scene.boxes.flatMap(({ marks }) =>
         marks.flatMap((mark) => (mark.type === 'text' ? mark.size : [])),
       );
-      expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 || size.height < 480 ? 14 : 15);
+      expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(TYPE.s);
       expect(scene.width, where).toBeLessThanOrEqual(size.width + 1);
       const now = orderOf(scene);
       const then = orderOf(before ?? scene);

@@ -22,7 +22,7 @@ import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, type Size } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
-import { combined, roomAround } from '../kit/staging.ts';
+import { combined } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
 
 /** What the bars leave of 1440 × 900, of 1280 × 720 and of a phone. */
@@ -32,13 +32,18 @@ const STAGES: readonly [Size, Size, Size] = [
   { width: 388, height: 628 },
 ];
 
+/** What the open dock leaves of the first two. */
+const ABOVE_DOCK: readonly Size[] = [
+  { width: 1440, height: 540 },
+  { width: 1280, height: 384 },
+];
+
 function look(watched: Watched, stage: Size, focus: Focus = {}): Scene {
-  const room = { ...stage, height: stage.height - (roomAround(focus).covered ?? 0) };
   return answered(
     mapAt('map'),
     watched,
     { ...focus, staging: combined(FREE_PLAY, focus.staging), isLive: true, hasControls: true },
-    room,
+    stage,
   );
 }
 
@@ -62,11 +67,6 @@ const namesIn = ({ boxes }: Scene): string[] =>
     )
     .map(({ id, marks }) => `${id}: ${marks.find((mark) => mark.type === 'text')?.text}`);
 
-function namedPodsIn({ boxes }: Scene): string[] {
-  const words = textOf(boxes.filter(({ id }) => id.startsWith('word/')));
-  return boxes.map(({ id }) => id).filter((id) => id.startsWith('Pod/') && words.includes(id.slice(-5)));
-}
-
 const anyClick = fc.oneof(
   { weight: 4, arbitrary: anyIncident.map((incident) => ({ does: 'act', incident }) as const) },
   fc.constant({ does: 'act', incident: { name: 'wrongSelector', pick: 0, thenMs: 2_000 } } as const),
@@ -89,9 +89,8 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
     const seen = new Map<Size, { readonly structure: string; readonly scene: Scene }>();
     const expectSteady = (after: string): void => {
       const { state } = watched;
-      const anyLook = fc.tuple(anyFocus(state), fc.constantFrom(0, 120, 180, 232, 400));
-      for (const stage of STAGES)
-        for (const [{ step, selection }, covered] of fc.sample(anyLook, {
+      for (const stage of [...STAGES, ...ABOVE_DOCK])
+        for (const { step, selection } of fc.sample(anyFocus(state), {
           seed: i + Math.floor(state.now),
           numRuns: 2,
         })) {
@@ -107,9 +106,9 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
             memory: { order, homes, columns },
             selection: isDrawn && !isSystemKey(key) ? selection : null,
           };
-          const scene = look(watched, stage, { ...focus, staging: { room: { covered } } });
+          const scene = look(watched, stage, focus);
           const structure = `${state.machineNames()} ${scene.columns?.workloads}`;
-          const where = `${JSON.stringify(options)}, ${stage.width} px, ${covered} px covered, after ${after}`;
+          const where = `${JSON.stringify(options)}, ${stage.width} × ${stage.height} px, after ${after}`;
           if (before?.structure === structure) {
             expect(columnsIn(scene), where).toEqual(columnsIn(before.scene));
             expect(namesIn(scene), where).toEqual(namesIn(before.scene));
@@ -243,23 +242,6 @@ it('on a phone, a note about a dead node begins with "but" only after the status
   expect(headingAt(520)).toMatch(/3 of 3.* but worker2 is off/);
 });
 
-it('gives a panel below the map the spare room first, and leaves the pods their names', { tags: 'long' }, () => {
-  const places = ({ boxes }: Scene) => boxes.filter(({ id }) => /^(Pod\/|users$|rules\/)/.test(id));
-  const shop = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);
-  const beside = look(shop, STAGES[0], { staging: { room: { covered: 160 } } });
-  expect(places(beside)).toEqual(places(look(shop, STAGES[0])));
-  expect(beside.height).toBeLessThanOrEqual(STAGES[0].height - 160);
-  const crowded = running(THREE_TIERS);
-  crowded.cluster.run('kubectl drain kind-worker --ignore-daemonsets');
-  crowded.cluster.advance(60_000);
-  for (const watched of [shop, running(THREE_TIERS), crowded])
-    for (const stage of STAGES.slice(0, 2))
-      for (const covered of [180, 232, 400])
-        expect(namedPodsIn(look(watched, stage, { staging: { room: { covered } } }))).toEqual(
-          expect.arrayContaining(namedPodsIn(look(watched, stage))),
-        );
-});
-
 it('keeps the open nodes of a larger cluster until the reader opens another', () => {
   const watched = running([{ name: 'web', replicas: 2 }], 12);
   const first = look(watched, STAGES[0]);
@@ -283,17 +265,16 @@ it.each(sampleInCi([4, 5, 6, 9], 2))('with %i workloads, every failing pod keeps
   watched.cluster.advance(30_000);
   const failing = watched.cluster.list('Pod', 'default').filter((pod) => podState(pod as Pod).text.includes('Image'));
   expect(failing.length).toBeGreaterThan(3);
-  for (const stage of STAGES.slice(0, 2))
-    for (const covered of [0, 200]) {
-      const scene = look(watched, stage, { staging: { room: { covered } } });
-      for (const pod of failing as Pod[]) {
-        const { name, labels } = pod.metadata;
-        const ids = [`word/Pod/default/${name}`, `word/Deployment/default/${labels?.app}/node/${pod.spec.nodeName}`];
-        const words = textOf(scene.boxes.filter(({ id }) => ids.includes(id)));
-        expect(words, `${name}, ${stage.width} px, ${covered} px covered`).toMatch(/ImagePullBackOff|ErrImagePull/);
-      }
-      expect(falseClaims(scene, watched)).toEqual([]);
+  for (const stage of [...STAGES.slice(0, 2), ...ABOVE_DOCK]) {
+    const scene = look(watched, stage);
+    for (const pod of failing as Pod[]) {
+      const { name, labels } = pod.metadata;
+      const ids = [`word/Pod/default/${name}`, `word/Deployment/default/${labels?.app}/node/${pod.spec.nodeName}`];
+      const words = textOf(scene.boxes.filter(({ id }) => ids.includes(id)));
+      expect(words, `${name}, ${stage.width} × ${stage.height} px`).toMatch(/ImagePullBackOff|ErrImagePull/);
     }
+    expect(falseClaims(scene, watched)).toEqual([]);
+  }
 });
 
 it('with an ingress controller on the control plane, a failing pod keeps its words and no plate hides an agent', () => {
@@ -307,13 +288,14 @@ it('with an ingress controller on the control plane, a failing pod keeps its wor
   const isBackingOff = () =>
     cluster.list('Pod', 'default').some((pod) => podState(pod as Pod).text === 'ImagePullBackOff');
   for (let i = 0; i < 60 && !isBackingOff(); i++) cluster.advance(1_000);
-  for (const covered of [0, 70]) {
-    const scene = look(watched, STAGES[0], { staging: { room: { covered } } });
+  for (const lower of [0, 70]) {
+    const height = STAGES[0].height - lower;
+    const scene = look(watched, { ...STAGES[0], height });
     const box = (id: string) => scene.boxes.find((one) => one.id === id)!;
     expect(columnsIn(scene)).toHaveLength(4);
     expect(textOf(scene.boxes.filter(({ id }) => id.startsWith('word/')))).toMatch(/ImagePull ?BackOff/);
-    expect(scene.height > STAGES[0].height - covered + 1, 'the map scrolls').toBe(covered > 0);
-    const pinnedAt = STAGES[0].height - covered - box('node/kind-worker').height;
+    expect(scene.height, 'the map does not scroll').toBeLessThanOrEqual(height + 1);
+    const pinnedAt = height - box('node/kind-worker').height;
     expect(bottom(box('kube-proxy@kind-worker'))).toBeLessThanOrEqual(pinnedAt);
     expect(falseClaims(scene, watched)).toEqual([]);
   }

@@ -111,7 +111,14 @@ function listingsOf(
             true,
           );
       const keys = group.map((one) => one.pod.key);
-      return { id: `records/${row}/${id}`, words, state, share, keys, tag: id.startsWith('/') ? undefined : pod.tag };
+      return {
+        id: `records/${row}/${id}`,
+        words,
+        state,
+        share,
+        keys,
+        tag: id.startsWith('/') || pod.node === undefined ? undefined : pod.tag,
+      };
     });
   const isRollout = pods.some(({ tag }) => tag !== undefined);
   const byWord = ({ pod, word }: Listed): string => `${pod.tag ?? ''}/${word}`;

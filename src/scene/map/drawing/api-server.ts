@@ -204,8 +204,13 @@ export function addServiceRecord(
   const isWhole = ready === all && all > 0;
   const whole = isWhole ? TEXT.service.endpoints(all) : endpointsText(state, service);
   const colour = isBad ? BAD : isWritten ? BRAND : SOFT;
-  const status: Note = { words: whole, short: SHARED.summary.of(ready, all), colour };
-  const room = end - right(boundsOf(title)) - GAP;
+  const status: Note = {
+    words: whole,
+    short: SHARED.summary.ready(ready, all),
+    shortest: SHARED.summary.of(ready, all),
+    colour,
+  };
+  const room = end - right(boundsOf(title)) - px(SPACE[3]);
   const hasWords = !(isListed && isWhole && dots.length > 0);
   const start = end - (hasWords ? noteWidth(status, room) : 0);
   const drawing = [

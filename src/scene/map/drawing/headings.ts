@@ -17,6 +17,7 @@ import type { Contents } from '../contents/index.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
 import { type Owner, ownersOf } from '../contents/owners.ts';
 import type { Layout } from '../layout/index.ts';
+import { MARGIN } from '../layout/members.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -79,7 +80,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const isBrief = row.isThin && !isInline && table === undefined;
   const tab = isBrief || (hasTabs(map, row) && table === undefined) ? addTab(map, row, title) : 0;
   const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
-  const line = inset(afterTab, isInline ? 10 : 0, 0);
+  const line = inset(afterTab, isInline ? MARGIN : 0, 0);
   const hasAllRecords = table?.branches.some(({ owner, listed, counted }) => owner ?? listed[0] ?? counted[0]) ?? false;
   if (table) addTree(map, row, title, table.branches);
   const hasOwners = isInline && layout.plane && includes(sheet.focus, 'smallPrint');
@@ -93,7 +94,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const start = lines.isShared ? right(boundsOf(name)) + GAP : lines.status.x;
   const rest = { ...lines.status, x: start, width: right(lines.status) - start };
   // Above its row, it is a band that ends before the owners.
-  const band = lines === free ? afterTab : { ...afterTab, width: right(lines.status) - afterTab.x };
+  const band = lines === free ? afterTab : { ...afterTab, width: right(lines.status) + MARGIN - afterTab.x };
   const drawing = [
     table && roles.writes && roles.isSubject(row.id) && highlight(line),
     isInline && box(band, { radius: px(RADIUS.m), fill: mix(hueIn(row, row.colour), 20) }),
@@ -160,7 +161,7 @@ function besideOwners(map: MapDrawing, row: PlacedRow, owners: readonly Owner[],
   if (owners.length === 0) return wording;
   const { lines, status, note } = wording;
   const [kind, name] = titleOf(row);
-  const nameEnd = lines.name.x + widthOf(`${kind} `) + widthOf(name, true) + 4 + GAP;
+  const nameEnd = lines.name.x + widthOf(`${kind} `) + widthOf(name, true) + GAP + MARGIN;
   const following = noteWidth(note ?? { ...status, words: status.short ?? status.words }, Infinity) + GAP;
   const hasWaiting = note === undefined && row.shown.some(({ node }) => node === undefined);
   // Beside the records of pods that wait, the name may do without its kind and its status.
@@ -168,7 +169,7 @@ function besideOwners(map: MapDrawing, row: PlacedRow, owners: readonly Owner[],
   const start = starts.find((x) => ownersWidth(owners, 2) <= right(lines.status) - x);
   if (start === undefined) return wording;
   const room = rect(start, centre(lines.status).y - RECORD / 2, right(lines.status) - start, RECORD);
-  const width = lines.status.width - addOwnersAtEnd(map, row, owners, room);
+  const width = lines.status.width - addOwnersAtEnd(map, row, owners, room) - MARGIN;
   return {
     lines: { ...lines, status: { ...lines.status, width } },
     status,

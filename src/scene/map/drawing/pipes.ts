@@ -243,13 +243,13 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
     isActive: contents.roles.concerns(key),
   });
   if (row.type === 'service' && hasCauses && all === 0) {
-    const words = fitting(row.cells.width - 2 * GAP, missedLabels(sheet.apps, service));
-    const half = Math.min(widthOf(words), row.cells.width - 2 * GAP) / 2;
+    const words = fitting(row.cells.width - 4 * GAP, missedLabels(sheet.apps, service));
+    const half = Math.min(widthOf(words), row.cells.width - 4 * GAP) / 2;
     const at = point(
       clamp(centre(area).x, row.cells.x + GAP + half, right(row.cells) - GAP - half),
       centre(row.cells).y - 2,
     );
-    const ground = words !== '' && box(around(at, 2 * half + GAP, LINE), { radius: 8, fill: CANVAS });
+    const ground = words !== '' && box(around(at, 2 * half + 3 * GAP, LINE), { radius: 8, fill: CANVAS });
     sheet.add(`why/${id}`, [ground, noteText(at, { words, colour: SOFT }, 2 * half, 'middle')], {
       glides: true,
       label: words || undefined,

@@ -39,7 +39,7 @@ export interface Fit {
   readonly isSnug: boolean;
   /** The height of nodes without any row. */
   readonly leastEmpty: number;
-  /** The sheet's height without a panel or a list of steps at its foot. A steady layout is made for this. */
+  /** The sheet's height without a list of steps at its foot. A steady layout is made for this. */
   readonly fullHeight?: number;
 }
 
@@ -108,7 +108,7 @@ export const rowsHeight = (sheet: Sheet, contents: Contents, room: RowsRoom): nu
 
 /**
  * The rows, as high as `free` allows. If even thin ones do not fit, the map scrolls.
- * Where a panel has `taken` some of that height, they keep their form and their pods' names, and only get lower.
+ * Where a list of steps has `taken` some of that height, they keep their form and their pods' names, and only get lower.
  */
 export function placeRows(
   sheet: Sheet,

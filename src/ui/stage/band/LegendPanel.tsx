@@ -7,6 +7,7 @@ import { PodGlyph } from '../../kit/PodGlyph.tsx';
 import { preferences } from '../../session/preferences.ts';
 import { useDrawnView, usePreferences } from '../../session/selectors.ts';
 import styles from './Legend.module.css';
+import { MapSigns } from './MapSigns.tsx';
 import { PodTile } from './PodTile.tsx';
 
 const TRAFFIC = [
@@ -76,6 +77,7 @@ export default function LegendPanel() {
             </li>
           ))}
       </ul>
+      {showsMap && <MapSigns />}
       <div className={styles.switches}>
         <Switch icon="heart" label={TEXT.heartbeats} preference="showPeriodic" />
         <Switch icon="map" label={TEXT.minimap} preference="showMinimap" />
