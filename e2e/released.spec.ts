@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import mqtt from 'mqtt';
 import { EXAMPLE } from '../src/lessons/homework/test-example.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { classMessages, type KeptByTab, keptBy, sample } from '../src/server/test-released.ts';
 import { hold } from './hold.ts';
 import { apiServer, button, node, object } from './locators.ts';
@@ -101,7 +102,11 @@ test.describe('storage.json of c8ab79a5', () => {
   });
 });
 
-for (const path of ['17140cd0/operator-run.embed.html', 'c8ab79a5/autoscaled-run.embed.html'])
+for (const path of [
+  '17140cd0/operator-run.embed.html',
+  'c8ab79a5/autoscaled-run.embed.html',
+  '2b3f78eb/free-play.embed.html',
+])
   test(`the embed snippet ${path} plays its run`, async ({ page, baseURL }) => {
     const heard: string[] = [];
     await page.exposeFunction('hear', (event: string) => heard.push(event));
@@ -214,6 +219,52 @@ test.describe('what d65f34aa has saved', () => {
     await figure.getByRole('button', { name: say('figure-player.parts.stop') }).click();
     await expect(figure.locator('figcaption')).toHaveText(outcome, SLOW);
   }
+});
+
+test.describe('what 2b3f78eb has saved', () => {
+  test('a link opens its run whole', async ({ page, baseURL }) => {
+    await page.goto(sampleAt(baseURL!, '2b3f78eb/free-play.link.txt').trim());
+    await expect(page.getByText(like('app.loaded'))).toBeAttached(SLOW);
+    await expect(page.getByText(say('app.removed.ignoredCalls'))).toHaveCount(0);
+    await expect(object(page, 'Pod', 'app-db-0').first()).toBeVisible();
+  });
+
+  test('a run with a removed option opens with a note', async ({ page, baseURL }) => {
+    const run = JSON.parse(sample('2b3f78eb/free-play.json'));
+    const payload = await toPayload(JSON.stringify({ ...run, options: { ...run.options, lenient: true } }), 'run');
+    await page.goto(`${baseURL}#run=${payload}`);
+    await expect(page.getByText(say('app.removed.lenient'))).toBeVisible(SLOW);
+  });
+
+  test('a built figure in German plays to its end beside its released film', async ({ page }) => {
+    const pages = {
+      '/docs.html': sample('2b3f78eb/site.built.html'),
+      '/orrery/figures/recordings/4ebb15dbdf71-wide.js': sample('2b3f78eb/film-4ebb15dbdf71-wide.js'),
+    };
+    host = await someHost('/orrery/', { pages });
+    await page.goto(new URL('/docs.html', host.url).href);
+    await expect(page.locator('figcaption')).toContainText('Zoës Kasse läuft einmal.');
+    await page.getByRole('slider').fill('100');
+    await expect(page.locator('figcaption')).toContainText('Jetzt läuft sie zweimal.', SLOW);
+  });
+
+  test('the architecture has its buttons, and as a figure the author’s words and link', async ({ page }) => {
+    const snippet = sample('2b3f78eb/architecture.embed.html').replace('https://example.org/', '');
+    const figure = `<kube-orrery>${sample('2b3f78eb/architecture.figure.yaml')}</kube-orrery>`;
+    const html = `<!doctype html><meta charset="utf-8"><title>Docs</title>${snippet}${figure}`;
+    host = await someHost('/orrery/', { pages: { '/docs.html': html } });
+    await page.goto(new URL('/docs.html', host.url).href);
+    const plain = page.locator('kube-orrery').first();
+    for (const name of [/^(kube-)?scheduler/i, /^etcd/])
+      await expect(plain.getByRole('button', { name })).toBeVisible(SLOW);
+
+    const own = page.locator('kube-orrery').last();
+    await own.scrollIntoViewIfNeeded();
+    for (const name of ['node-a', 'node-b']) await expect(own.getByText(name).first()).toBeVisible(SLOW);
+    await expect(own.getByText('kube-proxy')).toHaveCount(0);
+    await own.getByRole('button', { name: /scheduler|调度器/i }).click(SLOW);
+    await expect(own.locator('a[href="#the-scheduler"]')).toBeVisible();
+  });
 });
 
 test.describe('the small keys', () => {

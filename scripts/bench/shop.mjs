@@ -14,7 +14,6 @@ export const USERS = {
   from: '*',
   perSecond: 10,
   followsCalls: true,
-  callsFromSpecs: false,
 };
 
 /** The variable in which the frontend has the address of a Service that it calls. */

@@ -3,6 +3,7 @@
 import { createCluster, type SimulatedCluster } from '../../src/engine/cluster.ts';
 import { loadAllParts } from '../../src/engine/parts.ts';
 import { answered, type WatchedCluster, watchCluster } from '../../src/headless/scene.ts';
+import { clusterOf } from '../../src/lessons/format/cluster.ts';
 import { type Lesson, shownAt, viewAt } from '../../src/lessons/format/lesson.ts';
 import { hidesEarlierCommands, narrowingAt, stagingOf } from '../../src/lessons/format/stop-picture.ts';
 import { enter } from '../../src/lessons/play/stops.ts';
@@ -27,7 +28,7 @@ export function openingsOf(lessons: readonly (readonly [id: string, lesson: Less
   return lessons
     .filter(([, lesson]) => hasStill(lesson))
     .map(([id, lesson]) => {
-      const options = optionsOfLesson(lesson, 1);
+      const options = optionsOfLesson({ ...lesson, cluster: clusterOf(lesson) }, 1);
       const fresh = booted.get(JSON.stringify(options)) ?? createCluster(options);
       booted.set(JSON.stringify(options), fresh);
       const { cluster, state } = watchCluster(fresh.fork());

@@ -283,11 +283,9 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   /** Starts users that send requests to an app. Throws a `Refusal` if the specification is invalid. */
   ask(users: UsersSpec): void {
     checkUsers(users, this.kernel);
-    const asked = this.options.followsCalls ? followingCalls(users) : users;
-    // Earlier releases had no such field, and their runs keep their digests.
-    const { callsFromSpecs, ...spec } = asked;
-    this.actOfUsers({ type: 'usersAsk', users: spec }, { is: 'ask', users: asked }, () =>
-      beginUsers(this.requestRunner().usersState, spec, this.now, !callsFromSpecs),
+    const spec = followingCalls(users, this.options);
+    this.actOfUsers({ type: 'usersAsk', users: spec }, { is: 'ask', users: spec }, () =>
+      beginUsers(this.requestRunner().usersState, spec, this.now),
     );
   }
 

@@ -34,6 +34,7 @@ import { ENGINE_ID, type PackedSnapshot, unpack } from './kernel/pack.ts';
 import { deferredEventsFor } from './observe/deferred-events.ts';
 import { loadAllParts } from './parts.ts';
 import { restartedState } from './released/restart.ts';
+import { warnOfRemoved } from './released/warnings.ts';
 import {
   type ActiveFault,
   type Answer,
@@ -59,7 +60,6 @@ export type { RelationType } from '../model/objects/references.ts';
 export type { Relation, Relations } from '../model/objects/relations.ts';
 export type { AnswerFact } from '../words/facts.ts';
 // Whatever is named here is promised to programs. The worker uses more of that file.
-// The names under which these were first released.
 export {
   type Act,
   bootCluster,
@@ -72,7 +72,6 @@ export {
   hash32,
   isLastPiece,
   Lookahead,
-  Lookahead as Look,
   lineOfField,
   type Message,
   type Moment,
@@ -81,13 +80,11 @@ export {
   OptionsError,
   type Outcome,
   type OutcomePoll,
-  type OutcomePoll as Take,
   outlineOf,
   type Piece,
   type Position,
   perform,
   ReadOnlyCall,
-  ReadOnlyCall as Aside,
   type RestRequest,
   type RestResponse,
   randomFault,
@@ -171,11 +168,6 @@ export class SimulatedCluster extends Wordless implements Cluster {
   override list(kind: string, namespace?: string): KubernetesObject[] {
     noteRead(this.kernel, kind);
     return super.list(kind, namespace);
-  }
-
-  /** @deprecated Use `nextFaultAt`. */
-  get nextDeedAt(): number | undefined {
-    return this.nextFaultAt;
   }
 
   override startFault(fault: Fault): ActiveFault {
@@ -281,6 +273,7 @@ loadAllParts();
 
 export const createCluster = (options: ClusterOptions = {}): SimulatedCluster => {
   const cluster = new SimulatedCluster(...newState(options));
+  warnOfRemoved(options);
   if (options.shortcuts !== false) takeShortcuts(cluster.kernel);
   return cluster;
 };
@@ -292,7 +285,7 @@ export const createCluster = (options: ClusterOptions = {}): SimulatedCluster =>
 export function restore(snapshot: PackedSnapshot): SimulatedCluster {
   const isForeign = snapshot.version === 2 && snapshot.engine !== ENGINE_ID;
   return new SimulatedCluster(
-    ...(isForeign ? restartedState(definitions, unpack(snapshot), snapshot.engine) : stateOfSnapshot(snapshot)),
+    ...(isForeign ? restartedState(definitions, unpack(snapshot)) : stateOfSnapshot(snapshot)),
   );
 }
 

@@ -32,15 +32,13 @@ export interface Checked {
   readonly fit?: Fit;
 }
 
-/** `onCluster` gets the cluster of each run. */
-export function checkRuns(figure: Figure, onCluster: (cluster: SimulatedCluster) => void): Checked {
+export function checkFigure(figure: Figure): Checked {
   const { text } = figure;
   const moves = usualMoves(figure);
   const runs: Recorded[] = [];
   const ofTraffic: FigureMistake[] = [];
   const add = (run: Recorded, withValue = (what: string): string => what): void => {
     runs.push(run);
-    onCluster(run.cluster);
     // The architecture's demos lose requests on purpose.
     for (const { level, what, mentions } of figure.parts ? [] : run.traffic) {
       const isQuoted = level !== 'note' && text.includes(mentions);
@@ -51,10 +49,7 @@ export function checkRuns(figure: Figure, onCluster: (cluster: SimulatedCluster)
   };
   for (const { value, withValue } of startsOf(figure)) {
     try {
-      add(
-        record(figure, { value, moves, isChecked: true, onCluster, plan: runs.at(-1)?.recorder.camera.plan }),
-        withValue,
-      );
+      add(record(figure, { value, moves, isChecked: true, plan: runs.at(-1)?.recorder.camera.plan }), withValue);
     } catch (error) {
       const { line, what } = mistakeOf(figure, error);
       return { mistakes: [{ line, what: runs.length === 0 ? what : withValue(what) }], remarks: [] };
@@ -63,6 +58,7 @@ export function checkRuns(figure: Figure, onCluster: (cluster: SimulatedCluster)
   const trials = isPlayable(figure) ? tryControls(figure, runs) : { runs: [], found: [] };
   for (const run of trials.runs) add(run);
   const found = [
+    ...(figure.removed ?? []).map(([path, what]): Found => [path, what, 'note']),
     ...trials.found,
     ...ofPicture(figure, runs),
     ...ofTask(figure, runs),
@@ -266,15 +262,20 @@ export function mistakeOf(figure: Figure, error: unknown): FigureMistake {
   const { text } = figure;
   if (!(error instanceof SetbackError)) throw error;
   if (figure.parts) return { line: lineIn(text, 'cluster'), what: TEXT.architecture.cannotPlay };
-  const { why, path, what, found } = error.setback;
+  const { why, path, what, found, instead } = error.setback;
   const line = lineIn(text, path.replace(/^users/, keyOfUsers(figure)));
   const sentence = `${what.trim().replace(/\.$/, '')}.`;
+  const explained = (said: string): string => (instead === undefined ? said : `${said} ${instead}`);
   if (why === 'refused') {
     const refusal = path.endsWith('.status') ? TEXT.failed(sentence) : TEXT.refused(sentence);
     const [, namespace] = /namespaces "([^"]+)" not found/.exec(what) ?? [];
-    return { line, what: namespace === undefined ? refusal : `${refusal} ${TEXT.namespaceFirst(namespace)}` };
+    return {
+      line,
+      what: namespace === undefined ? explained(refusal) : `${refusal} ${TEXT.namespaceFirst(namespace)}`,
+    };
   }
-  if (why === 'never') return { line, what: found === undefined ? TEXT.endless : TEXT.never(TEXT.count(found)) };
+  if (why === 'never')
+    return { line, what: found === undefined ? TEXT.endless : explained(TEXT.never(TEXT.count(found))) };
   const name = path.slice('let.'.length);
   return { line: lineOfVariable(text, name), what: whyNoValue(name) };
 }

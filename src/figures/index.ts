@@ -5,9 +5,8 @@ import { loadFigureViews } from './camera.ts';
 export type { Still } from '../scene/figure/drawing.ts';
 export { type Film, type FilmFrame, frameAt, sceneAt } from '../scene/figure/film.ts';
 export { slideSteps } from '../scene/figure/slide-steps.ts';
-export { mistakeOf } from './check.ts';
+export { checkFigure, mistakeOf } from './check.ts';
 export { filesOf } from './files.ts';
-export { checkFigure, HIGHER_LIMIT } from './leniency.ts';
 export { readFigure } from './read.ts';
 export { type Films, type Fit, filmsOf, type RecordOptions, record, stillOf } from './record.ts';
 

@@ -1,8 +1,6 @@
 /** What a page asks of the worker that runs its figures. */
 
-import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Figure, FigureMistake } from '../model/figures/figure.ts';
-import { SetbackError } from '../model/steps/setback.ts';
 import type { Files } from '../model/steps/steps.ts';
 import type { Still } from '../scene/figure/drawing.ts';
 import type { Film } from '../scene/figure/film.ts';
@@ -10,8 +8,7 @@ import type { Tick, TickOrder } from '../scene/figure/live.ts';
 import { filesOf } from './files.ts';
 import { loadAhead, withParts } from './on-demand.ts';
 import { type ReadFigure, readFigure } from './read.ts';
-import { filmsOf, type RecordOptions, record, stillOf } from './record.ts';
-import { hasFailedToStart } from './setup.ts';
+import { type RecordOptions, record, stillOf } from './record.ts';
 
 export interface Job extends RecordOptions {
   readonly want: keyof Results;
@@ -47,8 +44,8 @@ export async function replyTo(job: Job): Promise<Reply> {
   const { figure } = read;
   await loadAhead(figure);
   try {
-    if (job.want !== 'check') return { result: await resultOf(figure, job) };
-    const { checkFigure } = await import('./leniency.ts');
+    if (job.want !== 'check') return { result: await play(figure, job) };
+    const { checkFigure } = await import('./check.ts');
     const { mistakes, remarks } = await withParts(() => checkFigure(figure));
     return mistakes.length > 0 ? { mistakes } : { result: remarks };
   } catch (error) {
@@ -57,39 +54,12 @@ export async function replyTo(job: Job): Promise<Reply> {
   }
 }
 
-/** Whether the figures that this worker has had to check need a lenient cluster, by their texts and files. */
-const verdicts = new Map<string, boolean>();
-
-/** If no build has checked the figure, and its run shows signs of the rules for starting pods, it is checked now. */
-async function resultOf(figure: Figure, job: Job): Promise<Results[keyof Results]> {
-  const key = JSON.stringify([job.text, job.files]);
-  const known = job.lenient ?? figure.cluster.lenient ?? verdicts.get(key);
-  if (known !== undefined) return play(figure, { ...job, lenient: known });
-  const clusters = new Set<SimulatedCluster>();
-  try {
-    const result = await play(figure, { ...job, onCluster: (cluster) => clusters.add(cluster) });
-    if (![...clusters].some(hasFailedToStart)) return result;
-    if (!(await needsLeniency(figure, key))) return result;
-  } catch (error) {
-    if (!(error instanceof SetbackError && (await needsLeniency(figure, key)))) throw error;
-  }
-  return play(figure, { ...job, lenient: true });
-}
-
 async function play(figure: Figure, job: Job): Promise<Results[keyof Results]> {
-  const { want, order, lenient, onCluster } = job;
+  const { want, order } = job;
   if (order) {
     const { tickOf } = await import('./live/kept.ts');
     return withParts(() => tickOf(figure, job, order));
   }
   if (want === 'film') return withParts(() => record(figure, job).film);
-  return withParts(() => stillOf(figure, { lenient }, filmsOf(figure, { lenient }, onCluster), onCluster));
-}
-
-async function needsLeniency(figure: Figure, key: string): Promise<boolean> {
-  const { whyLenient } = await import('./leniency.ts');
-  const warning = await withParts(() => whyLenient(figure));
-  if (warning) console.warn(`${figure.title}: ${warning.what}`);
-  verdicts.set(key, warning !== undefined);
-  return warning !== undefined;
+  return withParts(() => stillOf(figure));
 }

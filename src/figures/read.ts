@@ -15,13 +15,14 @@ import {
   type WrittenFigure,
 } from '../model/figures/figure.ts';
 import { languageNamedIn } from '../model/figures/language.ts';
-import { joinParsed, type Parsed } from '../model/figures/parsed.ts';
-import { isWholeMap, namesInShow, type Outline, partsIn } from '../model/figures/size.ts';
+import type { Parsed } from '../model/figures/parsed.ts';
+import { isWholeMap, type Outline, partsIn } from '../model/figures/size.ts';
+import { todaysOptions } from '../model/released/removed-options.ts';
 import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { CLUSTER } from '../runs/schema/actions.ts';
-import { type Complaint, complaintsOf } from '../runs/schema/check.ts';
+import { type Complaint, complaintsOf, removedIn } from '../runs/schema/check.ts';
 import { lineIn, spelledOut } from '../runs/schema/read.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
@@ -35,7 +36,6 @@ import { FILE_IN_COMMAND, filesIn, isInline, laptopName, objectsIn } from './fil
 import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
 import { parseManifests, parseStep } from './parse.ts';
-import { extrasOfOlderFigure } from './released.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
 import { spellOut } from './short-forms.ts';
 import { listed } from './spellers.ts';
@@ -104,7 +104,12 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const own = figureOf(text, fields, written, namespace, files, spelled.captionPaths);
   const manifests = parseManifests(Object.values(own.files));
   const steps = new Map(allSteps(own).map((step) => [step, parseStep(step)]));
-  const figure: Figure = { ...own, contents: contentsOf(own, manifests, steps) };
+  const removed = [...removedIn(spelled.fields, FIGURE_SCHEMA)].map(([path, what]) => [asWritten(path), what] as const);
+  const figure: Figure = {
+    ...own,
+    contents: contentsOf(own, manifests, steps),
+    ...(removed.length > 0 && { removed }),
+  };
   if (written.view === 'architecture') {
     const unmet = [...ofWishes(figure)];
     if (unmet.length === 0) unmet.push(...ofActs(figure));
@@ -113,10 +118,8 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const complaints = [...ofSense(written, figure, manifests), ...ofParts(written, objects), ...ofActs(figure)];
   if (complaints.length > 0) return all(complaints);
   const drawn = isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure;
-  const asksForMap = outline.has('layers') || outline.view === 'map' || namesInShow(outline).includes('map');
-  const older = extrasOfOlderFigure(drawn, { manifests, actions: joinParsed([...steps.values()]), asksForMap });
-  const install = written.install ?? older.install ?? figure.contents.addOns;
-  return { figure: withStepsCounted({ ...drawn, ...older, install }, allSteps(figure)) };
+  const install = written.install ?? figure.contents.addOns;
+  return { figure: withStepsCounted({ ...drawn, install }, allSteps(figure)) };
 }
 
 const outlineOf = (fields: Fields): Outline => ({
@@ -169,7 +172,7 @@ function figureOf(
     keys: Object.keys(fields),
     namespace,
     files,
-    cluster: { seed: 1, ...(spelledOut(written.cluster, CLUSTER) as Written['cluster']) },
+    cluster: { seed: 1, ...todaysOptions(spelledOut(written.cluster ?? {}, CLUSTER) as Figure['cluster']) },
     let: written.let ?? {},
     users: written.users ?? written.traffic,
     until: written.until,

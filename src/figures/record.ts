@@ -23,6 +23,7 @@ import { freshCluster } from '../runs/steps/fresh-cluster.ts';
 import { PATIENCE_MS, Performer } from '../runs/steps/performer.ts';
 import { errorAt } from '../runs/steps/typed-commands.ts';
 import { TERMINAL } from '../runs/steps/watch.ts';
+import { whyPodsFail } from '../runs/steps/why-unmet.ts';
 import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
 import { figureAt } from './controls/values.ts';
@@ -33,16 +34,12 @@ import { type FigureHost, hostOf, setUp } from './setup.ts';
 import { timed } from './timing.ts';
 
 /** The room that a figure has needed in all the runs of its check. */
-export type Fit = Pick<Still, 'letters' | 'spans' | 'plan' | 'lenient'>;
+export type Fit = Pick<Still, 'letters' | 'spans' | 'plan'>;
 
 export interface RecordOptions {
   readonly layout?: FigureLayout;
   readonly spans?: Spans;
   readonly plan?: Still['plan'];
-  /** Its cluster is lenient, although the figure does not ask for that. */
-  readonly lenient?: boolean;
-  /** Gets the cluster, which is then known even if the run throws. */
-  onCluster?(cluster: SimulatedCluster): void;
   /** It is recorded for its check, which also measures it and follows its requests. */
   readonly isChecked?: boolean;
   /** Of the switches (1 or 0) and the sliders. */
@@ -91,13 +88,10 @@ export interface Beginning {
   recorderFor(options: RecordOptions): Recorder;
 }
 
-export const madeLenient = (figure: Figure): Figure => ({ ...figure, cluster: { ...figure.cluster, lenient: true } });
-
-export function begin(written: Figure, { value, lenient, onCluster }: RecordOptions): Beginning {
-  const variant = figureAt(lenient ? madeLenient(written) : written, value);
+export function begin(written: Figure, { value }: RecordOptions): Beginning {
+  const variant = figureAt(written, value);
   const lesson = lessonOf(variant);
   const watched = watchCluster(freshCluster(variant.cluster, 1));
-  onCluster?.(watched.cluster);
   const host = hostOf(watched.cluster);
   const names = setUp(host, variant, lesson);
   const figure = { ...filled(variant, names), text: written.text };
@@ -121,32 +115,21 @@ export function begin(written: Figure, { value, lenient, onCluster }: RecordOpti
 export type Films = (layout: FigureLayout, value?: Values, moves?: RecordOptions['moves']) => Film;
 
 /** Records each film of a figure once, when it is first asked for. */
-export function filmsOf(
-  figure: Figure,
-  { spans, plan, lenient }: Fit = {},
-  onCluster?: RecordOptions['onCluster'],
-): Films {
+export function filmsOf(figure: Figure, { spans, plan }: Fit = {}): Films {
   const known: Record<string, Film> = {};
   return (layout, value = firstValueOf(figure), moves = []) =>
     (known[JSON.stringify([layout, value, moves])] ??= record(figure, {
       layout,
       spans,
       plan,
-      lenient,
-      onCluster,
       value,
       moves,
     }).film);
 }
 
 /** What a page shows of a figure before Play. Throws as `record` does. */
-export function stillOf(
-  figure: Figure,
-  fit: Fit = {},
-  filmIn: Films = filmsOf(figure, fit),
-  onCluster?: RecordOptions['onCluster'],
-): Still {
-  const { recorderFor, controls } = begin(figure, { value: firstValueOf(figure), lenient: fit.lenient, onCluster });
+export function stillOf(figure: Figure, fit: Fit = {}, filmIn: Films = filmsOf(figure, fit)): Still {
+  const { recorderFor, controls } = begin(figure, { value: firstValueOf(figure) });
   const firstIn = (layout: FigureLayout): Shot => recorderFor({ layout, ...fit }).shots[0] as Shot;
   const first = firstIn('wide');
   const isEmpty = first.scene.lack !== undefined;
@@ -296,7 +279,12 @@ class FigureRun {
     const { story } = this.#recorder;
     const check = ({ name: path, do: [step] = [] }: Stop): void => {
       if (typeof step !== 'string' || mayFail || this.#isAtWork || cluster.terminal(TERMINAL).status === 0) return;
-      throw new SetbackError({ why: 'refused', path: `${path}.status`, what: errorAt(cluster, TERMINAL) ?? step });
+      throw new SetbackError({
+        why: 'refused',
+        path: `${path}.status`,
+        what: errorAt(cluster, TERMINAL) ?? step,
+        instead: whyPodsFail(cluster),
+      });
     };
     for (const [i, stop] of stops.entries()) {
       const caption = this.#recorder.captions.all.find(({ path }) => path === stop.name);

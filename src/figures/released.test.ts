@@ -27,24 +27,20 @@ const shownMs = ({ frames }: Film, sentence: string): number =>
   );
 
 it.each([
-  SCALED,
-  `${INGRESS}\nrun: kubectl create namespace ingress-nginx`,
-  `${SHOP}\nrun: kubectl logs $pod`,
-  `${INGRESS}\nrun: kubectl get ingress\nuntil: output shop`,
-  `${SHOP}\ntask: { text: Call it., until: request answered, solution: kubectl exec $pod -- curl shop }`,
-  `${SHOP}\nrun: [sleep 400, sleep 400]`,
-])('%j runs in the cluster that its author wrote', (text) => {
-  expect(figureOf(text)).toMatchObject({ install: [], users: [], layers: expect.any(Array) });
-});
-
-it.each([
   ['manifest: ./autoscaler.yaml', 'metrics-server'],
+  [SCALED, 'metrics-server'],
+  [`${INGRESS}\nrun: kubectl get ingress\nuntil: output shop`, 'ingress-nginx'],
+  [`${INGRESS}\nrun: kubectl logs $pod`, 'ingress-nginx'],
   [`${SCALED}\nview: map`, 'metrics-server'],
   [`${SCALED}\nshow: [map, output]`, 'metrics-server'],
   [`${SCALED}\ninteractive: true`, 'metrics-server'],
   [`${INGRESS}\nrun: kubectl delete pod $pod`, 'ingress-nginx'],
 ])('%j gets the usual users and %s', (text, addOn) => {
   expect(figureOf(text)).toMatchObject({ install: [addOn], users: undefined });
+});
+
+it('a figure that wants neither says so', () => {
+  expect(figureOf(`${SCALED}\ninstall: none\nusers: none`)).toMatchObject({ install: [], users: [] });
 });
 
 it.each([

@@ -114,7 +114,7 @@ export const FIGURE_SCHEMA: Schema = fields({
   ),
   install: described(
     { ...list({ type: 'string', enum: [...ADD_ONS] }, 3), minItems: 0 },
-    'Add-ons, or `none`. The map, a picture, or a figure of parts with `users`, gets those that its autoscalers, Ingresses and Gateways need. Their classes are `nginx` and `orrery`. With `ingress-nginx-on-worker`, users come in through `kind-worker` instead of the control plane.',
+    'Add-ons, or `none`. By default, a figure gets those that its autoscalers, Ingresses and Gateways need. Their classes are `nginx` and `orrery`. With `ingress-nginx-on-worker`, users come in through `kind-worker` instead of the control plane.',
   ),
   cluster: described(
     LESSON.cluster,

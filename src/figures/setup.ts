@@ -3,7 +3,6 @@
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { enter } from '../lessons/play/stops.ts';
-import type { Event } from '../model/api/generated/types.ts';
 import { sendsUsers } from '../model/figures/actions.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import type { RunInput } from '../model/runs/run.ts';
@@ -79,10 +78,3 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
   play(before.at(-1) as Stop);
   return names;
 }
-
-/** Whether a kubelet has complained of a pod. A probe often fails once or twice in a pod that then becomes ready. */
-export const hasFailedToStart = (cluster: SimulatedCluster): boolean =>
-  (cluster.list('Event') as Event[]).some(
-    ({ type, reason, source, count = 1 }) =>
-      type === 'Warning' && source?.component === 'kubelet' && (reason !== 'Unhealthy' || count > 2),
-  );

@@ -1,6 +1,8 @@
 /** Finds out how a lesson's tasks are done with the controls of its pictures, by trying them in copies of the cluster. */
+
 import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { loadAllParts } from '../engine/parts.ts';
+import { clusterOf } from '../lessons/format/cluster.ts';
 import { controlsOf, type Lesson, shownAt, type Task, viewAt } from '../lessons/format/lesson.ts';
 import { filesAt } from '../lessons/format/stop-files.ts';
 import { besideTask, narrowingAt } from '../lessons/format/stop-picture.ts';
@@ -47,7 +49,7 @@ type Draw = (watched: WatchedCluster, choices: Readonly<Record<string, string>>)
 
 export async function movesOf(lesson: Lesson, seed = 1): Promise<StopMoves[]> {
   loadAllParts();
-  const host = stepHostOf(createCluster({ ...lesson.cluster, seed }));
+  const host = stepHostOf(createCluster({ ...clusterOf(lesson), seed }));
   const found: StopMoves[] = [];
   let names = variablesOf(lesson, seed);
   for (const [i, stop] of lesson.stops.slice(0, lesson.stops.findLastIndex(({ touch }) => touch) + 1).entries()) {

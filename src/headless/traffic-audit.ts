@@ -127,7 +127,7 @@ function countLosses(cluster: SimulatedCluster, flow: Flow): void {
   const query = { ask: 'picture', name: 'requests', about: { users: name, most: 300 } } as const;
   const all = answerOf(query, cluster, undefined as never) as readonly PastRequest[];
   const lost = total.lost + total.refused + total.failed;
-  const bad = all.filter(({ end }) => end !== 'answered');
+  const bad = all.filter(({ end, status = 0 }) => end !== 'answered' || status >= 400);
   const fresh = bad.filter(({ id }) => id > flow.lastLostId).slice(flow.lost - lost);
   const last = bad.at(-1);
   if (last === undefined) return;

@@ -1,5 +1,6 @@
 /** What an author can add to a lab, in the file that the script's option `settings` names. */
 
+import { todaysOptions } from '../model/released/removed-options.ts';
 import type { ClusterOptions } from '../model/state/options.ts';
 import type { Conditions } from '../model/steps/conditions.ts';
 import { CURRENT_VERSION } from '../model/versions/releases.ts';
@@ -88,7 +89,7 @@ export const MAX_LAB_FILE_BYTES = 4_000_000;
 export const optionsOf = ({ cluster, images }: LabSettings): ClusterOptions => ({
   seed: 1,
   version: CURRENT_VERSION,
-  ...cluster,
+  ...todaysOptions(cluster ?? {}),
   ...(images && {
     images: Object.fromEntries(
       Object.entries(images).map(([name, said]) => [

@@ -127,7 +127,7 @@ export class Journal {
   /** The users that are asking now, as an act would have to start them. */
   get askingUsers(): UsersSpec[] {
     const asking = this.source.inputs.users?.users.filter(({ isAsking, script }) => isAsking && !script) ?? [];
-    return asking.map(({ spec, readsPods }) => ({ ...spec, callsFromSpecs: !readsPods }));
+    return asking.map(({ spec }) => spec);
   }
 
   /** Takes note of a message from or to the user's computer. */

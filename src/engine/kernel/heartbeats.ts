@@ -57,6 +57,8 @@ type Sleeper = readonly [address: Address, key: string, periodMs: number];
 export interface HeartbeatsDump {
   readonly interruptedAt: number | null;
   readonly isWatched: boolean;
+  readonly shown?: HeartbeatSkipping['shown'];
+  readonly areEndpointsWatched?: boolean;
   readonly heartbeats: readonly (readonly [name: string, sentAt: number, skippedAt: number | null])[];
   readonly sleepers?: readonly (readonly [name: string, sleeper: Sleeper])[];
 }
@@ -68,6 +70,8 @@ export interface HeartbeatsDump {
  */
 export class Heartbeats implements HeartbeatSkipping {
   isWatched: boolean;
+  shown: HeartbeatSkipping['shown'];
+  areEndpointsWatched: boolean;
   /** Null if nothing has ever interrupted the quiet. */
   private interruptedAt: number | null;
   private readonly byName = new Map<string, Heartbeat>();
@@ -76,18 +80,35 @@ export class Heartbeats implements HeartbeatSkipping {
 
   constructor(
     kernel: ClusterConditions,
-    { interruptedAt = null, isWatched = false, heartbeats = [], sleepers }: Partial<HeartbeatsDump>,
+    {
+      interruptedAt = null,
+      isWatched = false,
+      heartbeats = [],
+      sleepers,
+      shown,
+      areEndpointsWatched = false,
+    }: Partial<HeartbeatsDump>,
   ) {
     this.kernel = kernel;
     this.interruptedAt = interruptedAt;
     this.isWatched = isWatched;
+    this.shown = shown;
+    this.areEndpointsWatched = areEndpointsWatched;
     this.sleepers = new Map(sleepers);
     for (const [name, sentAt, skippedAt] of heartbeats) this.byName.set(name, { sentAt, skippedAt });
   }
 
   dump(): HeartbeatsDump {
     const heartbeats = [...this.byName].map(([name, { sentAt, skippedAt }]) => [name, sentAt, skippedAt] as const);
-    return { interruptedAt: this.interruptedAt, isWatched: this.isWatched, heartbeats, sleepers: [...this.sleepers] };
+    const { interruptedAt, isWatched, shown, areEndpointsWatched } = this;
+    return {
+      interruptedAt,
+      isWatched,
+      heartbeats,
+      sleepers: [...this.sleepers],
+      ...(shown && { shown }),
+      ...(areEndpointsWatched && { areEndpointsWatched }),
+    };
   }
 
   interrupt(forMs = QUIET_AFTER_MS): void {
@@ -127,6 +148,7 @@ export class Heartbeats implements HeartbeatSkipping {
       heartbeat.sentAt = now;
     else {
       heartbeat.skippedAt = now;
+      this.shown = undefined;
       return true;
     }
     return false;

@@ -311,8 +311,6 @@ class Digest {
     for (const name in value) {
       // What a component keeps only for the page decides nothing, and the counters of load follow from the requests.
       if (name === 'forDisplay' || name === 'recentLoad' || name === 'connectionTable') continue;
-      // Old runs are given this option when they are opened, and keep their digests.
-      if (name === 'formerMinikube') continue;
       if (value[name] !== undefined) lanes = join(join(lanes, this.text(name)), this.of(value[name]));
     }
     return lanes;

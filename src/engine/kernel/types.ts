@@ -151,6 +151,10 @@ export interface HeartbeatSkipping {
   interruptIfSmall(): void;
   /** Somebody watches what heartbeats write, so none is skipped any more. */
   watch(): void;
+  /** Absent unless Leases were read since the last skip. `listedAt` is the revision of the first such list. */
+  shown: { readonly listedAt?: number } | undefined;
+  /** Somebody watches Endpoints, so the changes of a large Service are no longer collected. */
+  areEndpointsWatched: boolean;
 }
 
 /** A write that waits in the backlog, with its time and the program that made it. */

@@ -66,10 +66,8 @@ function checkClient(spec: UsersSpec): void {
     );
 }
 
-function checkCalls({ followsCalls = false, callsFromSpecs = false, callSwitches = {} }: UsersSpec): void {
+function checkCalls({ followsCalls = false, callSwitches = {} }: UsersSpec): void {
   if (typeof followsCalls !== 'boolean') throw new Refusal(`followsCalls: ${followsCalls} is neither true nor false`);
-  if (typeof callsFromSpecs !== 'boolean')
-    throw new Refusal(`callsFromSpecs: ${callsFromSpecs} is neither true nor false`);
   for (const [id, isOn] of Object.entries(callSwitches ?? {}))
     if (typeof isOn !== 'boolean' || !/^\w+\/[^/]+\/[^/]+>Service\/[^/]+\/[^/]+$/.test(id))
       throw new Refusal(

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Deployment, Pod } from '../../model/api/generated/types.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../index.ts';
 
@@ -61,7 +61,7 @@ describe('a snapshot of another engine', () => {
 });
 
 describe('the rules for starting pods', () => {
-  function startsProbedPod(snapshot: Snapshot): [lenient: boolean | undefined, ready: boolean | undefined] {
+  function startsProbedPod(snapshot: Snapshot): boolean | undefined {
     const cluster = restore(snapshot);
     cluster.advance(90_000);
     const container = {
@@ -72,23 +72,26 @@ describe('the rules for starting pods', () => {
     };
     cluster.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'probed' }, spec: { containers: [container] } });
     cluster.advance(60_000);
-    return [
-      cluster.options.lenient,
-      (cluster.get('Pod', 'default', 'probed') as Pod).status?.containerStatuses?.[0]?.ready,
-    ];
+    return (cluster.get('Pod', 'default', 'probed') as Pod).status?.containerStatuses?.[0]?.ready;
   }
 
-  it.each(['dbdfc09f', '17140cd0', 'c8ab79a5'])('are waived in a snapshot of %s', (version) => {
+  it.each(['dbdfc09f', '17140cd0', 'c8ab79a5'])('hold in a snapshot of %s', (version) => {
     const file = readFileSync(`src/testing/testdata/released/${version}/snapshot.json.gz`);
-    expect(startsProbedPod(JSON.parse(gunzipSync(file).toString()))).toEqual([true, true]);
+    expect(startsProbedPod(JSON.parse(gunzipSync(file).toString()))).toBe(false);
   });
 
-  it('are waived in a snapshot that names no engine', () => {
-    expect(startsProbedPod(released('dcb86e3').snapshot)).toEqual([true, true]);
+  it('hold in a snapshot that names no engine', () => {
+    expect(startsProbedPod(released('dcb86e3').snapshot)).toBe(false);
   });
 
-  it('hold in a snapshot of 1.0.0 or later', () => {
-    const snapshot = { ...createCluster({ workers: 1 }).snapshot(), engine: 'fa9196a6a0a875e1' };
-    expect(startsProbedPod(snapshot)).toEqual([undefined, false]);
+  it('hold in a snapshot that had the option lenient, with a warning', () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    const stored = createCluster({ workers: 1 }).snapshot();
+    const options = JSON.parse('{ "workers": 1, "lenient": true }');
+    const snapshot = { ...createCluster(options).snapshot(), engine: 'fa9196a6a0a875e1' };
+    expect(restore(snapshot).options).toEqual(restore(stored).options);
+    expect(startsProbedPod(snapshot)).toBe(false);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('lenient has been removed')]]);
+    warn.mockRestore();
   });
 });

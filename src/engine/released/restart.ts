@@ -4,6 +4,8 @@
  */
 
 import type { Fault } from '../../model/cluster.ts';
+import { todaysOptions } from '../../model/released/removed-options.ts';
+import { followingCalls } from '../../model/views/users.ts';
 import type { InputState, KernelAndInputs } from '../inputs/state.ts';
 import { beginUsers } from '../inputs/users/begin.ts';
 import { newUsersState } from '../inputs/users/state.ts';
@@ -18,22 +20,16 @@ import type { MachineConfig } from '../os/node/config.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
 import { startKubeadm, takeShortcuts } from '../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../setup/machines.ts';
-import { waiversOf } from '../setup/options.ts';
+import { givenImagesOf } from '../setup/options.ts';
 import { ForeignReader } from './foreign-reader.ts';
 import { upgradeDisks, upgradedBacklog } from './upgrade.ts';
+import { warnOfRemoved } from './warnings.ts';
 
-/** The engines of dbdfc09f, 17140cd0 and c8ab79a5. The two releases before them did not name theirs. */
-const BEFORE_START_RULES = [undefined, 'df8089b86d4d6bd8', 'c8e01daf1dd1af86', '7f2e29f71bd10a32'];
-
-/** `engine` has written the snapshot. A cluster from before 1.0.0 stays `lenient`, as all clusters were then. */
-export function restartedState(
-  definitions: Definitions,
-  snapshot: Snapshot,
-  engine: string | undefined,
-): KernelAndInputs {
+export function restartedState(definitions: Definitions, snapshot: Snapshot): KernelAndInputs {
   const reader = new ForeignReader(snapshot.shared);
   const old = reader.lazily<InputState>(snapshot.more);
-  const options = BEFORE_START_RULES.includes(engine) ? { ...old.options, lenient: true } : old.options;
+  warnOfRemoved(old.options);
+  const options = todaysOptions(old.options);
   const layout = planMachines(options);
   const kernel = new Kernel(definitions, snapshot.seed, nearestTick(snapshot.now));
   kernel.nextMessageId = snapshot.nextMessageId;
@@ -49,7 +45,7 @@ export function restartedState(
   const configs = new Map<string, object>(layout.machines.map((config) => [config.name, config]));
   for (const { name, config, boots, disks, ran } of machines)
     Object.assign(
-      kernel.addMachine(name, { ...continued(configs.get(name), config as MachineConfig), ...waiversOf(options) }),
+      kernel.addMachine(name, { ...continued(configs.get(name), config as MachineConfig), ...givenImagesOf(options) }),
       {
         boots,
         disks,
@@ -119,10 +115,10 @@ function inputStateOf(old: InputState, options: InputState['options'], now: numb
     planned: planned.map(onTicks),
     chaos: chaos.map((one) => ({ ...one, at: nearestTick(one.at) })),
   };
-  for (const { spec, isAsking, script, readsPods = false } of old.users?.users ?? []) {
+  for (const { spec, isAsking, script } of old.users?.users ?? []) {
     if (!isAsking || script !== undefined) continue;
     state.users ??= newUsersState();
-    beginUsers(state.users, spec, now, readsPods);
+    beginUsers(state.users, followingCalls(spec, options), now);
   }
   return state;
 }

@@ -16,7 +16,7 @@ import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
 import { LAPTOP, type MachineLayout } from './machines.ts';
 import { autoscalerAddon } from './node-autoscaler.ts';
-import { installedVersion, waiversOf } from './options.ts';
+import { givenImagesOf, installedVersion } from './options.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -86,8 +86,7 @@ export function switchOn(
     name: LAPTOP,
     role: 'outside',
     ...installedVersion(options),
-    ...waiversOf(options),
-    ...(options.formerMinikube && { formerMinikube: true }),
+    ...givenImagesOf(options),
   };
   kernel.addMachine(LAPTOP, laptop).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');

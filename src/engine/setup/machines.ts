@@ -7,7 +7,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { controlPlaneManifests, type EtcdFlags } from '../os/node/manifests.ts';
 import { CLOUD_ZONES, inCloud } from './cloud.ts';
-import { checkOptions, etcdMembersOf, installedVersion, waiversOf } from './options.ts';
+import { checkOptions, etcdMembersOf, givenImagesOf, installedVersion } from './options.ts';
 
 /** The user's own computer, where kubectl runs. */
 export const LAPTOP = 'laptop';
@@ -97,7 +97,7 @@ export function planMachines(options: ClusterOptions): MachineLayout {
       ],
       ...(spec.copied && { copied: spec.copied }),
       ...installed,
-      ...waiversOf(options),
+      ...givenImagesOf(options),
       kubeletVersion: release,
       ...(options.bare && ({ isBare: true } as const)),
       podSubnet,

@@ -24,7 +24,7 @@ describe('options', () => {
       },
       'machines[1].name: there is another a',
     ],
-    [{ profile: 'mega' as 'ha' }, 'there is no profile named mega; known are kind, ha, cloud, large'],
+    [{ profile: 'mega' as 'ha' }, 'there is no profile named mega; known are kind, ha, cloud'],
     [{ proxyConfig: { mode: 'userspace' } }, 'removed in Kubernetes 1.26'],
     [{ cloudController: false }, 'cloudController needs a cloud'],
     [{ profile: 'ha', controlPlanes: 0 }, "profile 'ha' needs at least one control-plane node"],

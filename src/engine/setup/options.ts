@@ -7,14 +7,13 @@ import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { isCIDR } from '../api/ip.ts';
 import { type GivenImages, readDescription } from '../os/cri/image-description.ts';
 import { conntrackConfigOf } from '../os/network/conntrack.ts';
-import { WAIVED_IF_LENIENT, type Waivers } from '../os/node/start-rules.ts';
 
 /** Options of which no cluster can be made: which, and why, in one sentence. */
 export class OptionsError extends Error {
   override name = 'OptionsError';
 }
 
-const PROFILES = ['kind', 'ha', 'cloud', 'large'];
+const PROFILES = ['kind', 'ha', 'cloud'];
 /** etcd's own advice; more members only make every write slower. */
 const MOST_MEMBERS = 7;
 /** What Kubernetes itself supports. */
@@ -49,6 +48,9 @@ export function checkOptions(options: ClusterOptions): void {
   }
   for (const name of ['followsCalls', 'knownImagesOnly'] as const)
     if (typeof (options[name] ?? false) !== 'boolean') throw new OptionsError(`${name} has to be true or false`);
+  const { namedImages = [] } = options;
+  if (!Array.isArray(namedImages) || namedImages.some((name) => typeof name !== 'string'))
+    throw new OptionsError('namedImages has to be a list of images, such as acme/web:1.0');
   checkProxyMode(proxyModeOf(options));
   for (const field of ['maxPerCore', 'min'] as const) {
     const value = conntrackConfigOf(options.proxyConfig)[field] ?? 0;
@@ -138,11 +140,11 @@ function checkCount(name: string, value: unknown, least: number, most: number): 
 export const installedVersion = ({ version = DEFAULT_VERSION }: ClusterOptions): { version?: string } =>
   version === DEFAULT_VERSION ? {} : { version: RELEASES[version].kubernetes };
 
-/** The part of a machine's configuration that says how readily its pods start. */
-export const waiversOf = ({ lenient, images, knownImagesOnly }: ClusterOptions): Waivers & GivenImages => ({
-  ...(lenient && { waived: WAIVED_IF_LENIENT }),
+/** The part of a machine's configuration that says which images exist. */
+export const givenImagesOf = ({ images, knownImagesOnly, namedImages }: GivenImages): GivenImages => ({
   ...(images && { images }),
   ...(knownImagesOnly && { knownImagesOnly }),
+  ...(namedImages && { namedImages }),
 });
 
 /** How many etcd members the options ask for: as many as given, else 3 in profile `ha`, else one on each control plane. */

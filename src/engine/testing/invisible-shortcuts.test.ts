@@ -357,6 +357,42 @@ describe('a cluster that has been quiet', () => {
     }
   });
 
+  it.each([
+    ['all Leases', {}],
+    ['one Lease', { fieldSelector: 'metadata.name=kind-worker' }],
+  ])('has every renewal or none for a watch of %s from the version of another kind', (_what, selector) => {
+    const seenAfter = (original: SimulatedCluster, seconds: number): unknown[] => {
+      const cluster = original.fork();
+      const { metadata } = cluster.request({ method: 'GET', path: PODS }).body as KubernetesObject;
+      cluster.advance(seconds * 1000);
+      const query = { resourceVersion: metadata.resourceVersion as string, ...selector };
+      const seen: unknown[] = [];
+      cluster.watch({ method: 'GET', path: LEASES, query }, ({ type, object }) =>
+        seen.push(Object(object).code ?? type),
+      );
+      cluster.advance(100);
+      return seen;
+    };
+    for (const seconds of [15, 40, 70]) {
+      const [seen, expected] = quiet.map((cluster) => seenAfter(cluster, seconds));
+      expect(expected).toContain('MODIFIED');
+      expect([expected, [410]]).toContainEqual(seen);
+    }
+  });
+
+  it('lets a watch of all Leases go on from their list, and then skips no renewal', () => {
+    const counts = quiet.map((original) => {
+      const cluster = original.fork();
+      const query = { resourceVersion: VERSIONS.list(cluster) };
+      const seen: unknown[] = [];
+      cluster.watch({ method: 'GET', path: LEASES, query }, ({ type }) => seen.push(type));
+      cluster.advance(300_000);
+      expect(new Set(seen)).toEqual(new Set(['MODIFIED']));
+      return seen.length;
+    });
+    expect(Math.abs((counts[0] as number) - (counts[1] as number))).toBeLessThanOrEqual(2);
+  });
+
   it('has the same Leases on the pages of a list as in the whole', () => {
     const cluster = (quiet[0] as SimulatedCluster).fork();
     const { items } = list(cluster);

@@ -41,6 +41,7 @@ export type {
   NodeRules,
   ObjectRef,
   Outcome,
+  OutcomePoll,
   Packet,
   Piece,
   PortView,
@@ -56,7 +57,6 @@ export type {
   Span,
   Status,
   Stop,
-  Take,
   Tally,
   TerminalSize,
   TerminalView,
@@ -68,18 +68,18 @@ export type {
   WayIn,
 } from '../index.ts';
 export {
-  Aside,
   continueFrom,
   createCluster,
   FAULT_KINDS,
   FaultError,
   GroupError,
   isLastPiece,
-  Look,
+  Lookahead,
   lineOfField,
   nearestTick,
   OptionsError,
   perform,
+  ReadOnlyCall,
   randomFault,
   restore,
   SimulatedCluster,
@@ -135,7 +135,7 @@ export type ReleasedMembers = Pick<
   | 'usersTotal'
   | 'follow'
   | 'advance'
-  | 'nextDeedAt'
+  | 'nextFaultAt'
   | 'advanceTo'
   | 'outlive'
   | 'position'

@@ -40,18 +40,15 @@ describe('a cluster without an add-on', () => {
     expect([run(DNS), firstFinding(cluster)]).toEqual(['2', undefined]);
   });
 
-  it.each([
-    [false, 'NotReady'],
-    [true, 'Ready'],
-  ])('is what kind makes of its configuration (lenient: %s)', (lenient, state) => {
-    const { cluster, run } = typist({ lenient });
+  it('is what kind makes of its configuration', () => {
+    const { cluster, run } = typist();
     const networking = '{disableDefaultCNI: true, kubeProxyMode: none}';
     const config = `{kind: Cluster, apiVersion: kind.x-k8s.io/v1alpha4, networking: ${networking}}`;
     const said = run(`echo '${config}' | kind create cluster --config -`);
     cluster.advance(30_000);
-    expect([said.includes('Installing CNI'), said.includes('Orrery ignores')]).toEqual([lenient, lenient]);
-    expect(run(NODES)).toBe(state);
-    expect(cluster.list('DaemonSet')).toHaveLength(lenient ? 2 : 0);
+    expect([said.includes('Installing CNI'), said.includes('Orrery ignores')]).toEqual([false, false]);
+    expect(run(NODES)).toBe('NotReady');
+    expect(cluster.list('DaemonSet')).toHaveLength(0);
   });
 });
 
@@ -124,15 +121,6 @@ describe('a pod', () => {
       expect(findings).toContainEqual(expect.stringContaining(words));
   });
 
-  it('starts in a lenient cluster as it did in earlier releases', () => {
-    const { cluster, run } = typist({ lenient: true });
-    cluster.apply(PODS);
-    cluster.advance(30_000);
-    expect(run(STATES)).toContain('nope 1/1');
-    expect(run(STATES)).toContain('probed 1/1');
-    expect(run('kubectl get pod bytes -o jsonpath={..terminated.reason}')).toContain('OOMKilled');
-  });
-
   it('waits for kube-root-ca.crt only if it has a token, also after its kubelet has restarted', () => {
     const { cluster, run } = typist();
     const manifest = '/etc/kubernetes/manifests/kube-controller-manager.yaml';
@@ -173,13 +161,6 @@ describe('what beginners have reported', () => {
     expect(run('kubectl logs windows')).toMatch(/syntax error/i);
   });
 
-  it('runs all the same in a lenient cluster', () => {
-    const { cluster, run } = typist({ lenient: true });
-    cluster.apply(MISTAKES);
-    cluster.advance(30_000);
-    expect(run(STATES)).not.toContain('0/1');
-  });
-
   it('crashes CoreDNS on a node whose name server is a loopback address', () => {
     const { cluster, run } = typist({ workers: 1 });
     for (const node of ['kind-control-plane', 'kind-worker'])
@@ -190,18 +171,15 @@ describe('what beginners have reported', () => {
     expect(run('kubectl -n kube-system logs deploy/coredns')).toContain('plugin/loop');
   });
 
-  it('spares CoreDNS in a lenient cluster, even if the kubelet hands it a loopback address', () => {
-    const readyWith = (lenient: boolean): string => {
-      const { cluster, run } = typist({ workers: 0, lenient });
-      const node = 'ssh kind-control-plane';
-      run(`${node} 'echo nameserver 127.0.0.53 > /etc/stub.conf'`);
-      run(`${node} 'echo resolvConf: /etc/stub.conf >> /var/lib/kubelet/config.yaml'`);
-      run(`${node} systemctl restart kubelet`);
-      run('kubectl -n kube-system delete pods -l k8s-app=kube-dns');
-      cluster.advance(30_000);
-      return run(DNS);
-    };
-    expect([false, true].map(readyWith)).toEqual(['', '2']);
+  it('crashes CoreDNS if the kubelet hands it a loopback address', () => {
+    const { cluster, run } = typist({ workers: 0 });
+    const node = 'ssh kind-control-plane';
+    run(`${node} 'echo nameserver 127.0.0.53 > /etc/stub.conf'`);
+    run(`${node} 'echo resolvConf: /etc/stub.conf >> /var/lib/kubelet/config.yaml'`);
+    run(`${node} systemctl restart kubelet`);
+    run('kubectl -n kube-system delete pods -l k8s-app=kube-dns');
+    cluster.advance(30_000);
+    expect(run(DNS)).toBe('');
   });
 
   it('crashes Flannel until its network contains the range of the pods', () => {

@@ -8,13 +8,11 @@ import { LiveRun } from './run.ts';
 let kept: { readonly key: string; readonly run: LiveRun } | undefined;
 
 export function tickOf(figure: Figure, options: RecordOptions, { id, from, move }: TickOrder): Tick {
-  const keyAt = (moment: TickOrder['from']): string =>
-    JSON.stringify([id, options.layout, options.lenient === true, moment?.position]);
+  const keyAt = (moment: TickOrder['from']): string => JSON.stringify([id, options.layout, moment?.position]);
   const known = kept?.key === keyAt(from) ? kept.run : undefined;
   // A run that throws is left in the middle of a step, and must not be used again.
   kept = undefined;
   const run = known ?? new LiveRun(figure, options, from);
-  options.onCluster?.(run.cluster);
   const tick = run.tick(move);
   stopIfPartMissed();
   kept = { key: keyAt(tick.moment), run };

@@ -3,7 +3,7 @@ revision: 3
 title: When a node dies
 description: Put a small web app on a cluster, cut the power to a node, and see who notices.
 minutes: 3
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A cluster is running
     say: A few computers, the nodes, work as one. The control plane decides, the workers run programs, and all talk through the API server.

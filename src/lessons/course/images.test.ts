@@ -21,7 +21,7 @@ describe('the registry of a lesson', () => {
   const lessons = lessonPaths().map((path) => ({ path, lesson: lessonAt(path) }));
 
   it('has only known images in every lesson that is not a way into free play', () => {
-    const open = lessons.filter(({ lesson }) => !lesson.cluster?.knownImagesOnly).map(({ path }) => path);
+    const open = lessons.filter(({ lesson }) => lesson.cluster?.knownImagesOnly !== true).map(({ path }) => path);
     expect(open).toEqual(lessonPaths().filter((path) => WITH_ANY_IMAGE.test(path)));
   });
 

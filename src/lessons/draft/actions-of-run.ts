@@ -9,8 +9,8 @@ import { doneIn } from './commands-of-run.ts';
 import { stepOf, waysOf } from './steps-of-run.ts';
 import { findingsOf } from './variables.ts';
 
-/** Those of a run's options that a lesson may have. */
-export const optionsForLesson = (options: ClusterOptions): ClusterOptions =>
+/** Those of a run's options that a lesson may have. It names its images itself. */
+export const optionsForLesson = ({ namedImages: _, ...options }: ClusterOptions): ClusterOptions =>
   Object.fromEntries(Object.entries(options).filter(([key, value]) => !mistakeInPart({ cluster: { [key]: value } })));
 
 export function actionsOf(run: Run): ActionsOfRun {

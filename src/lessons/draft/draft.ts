@@ -89,8 +89,7 @@ export function draftOf(run: RunToDraft, seeds = CHECKED_SEEDS): Draft {
 }
 
 function* stepsOfDraft(run: RunToDraft, done: Done, seeds: number, early?: Draft): Generator<DraftProgress, Draft> {
-  // The stops before a detour have to play as their author has written them.
-  const cluster = { ...optionsForLesson(run.options), ...(run.detour === undefined && { followsCalls: true }) };
+  const cluster = optionsForLesson(run.options);
   const drafter = new Drafter(cluster, seeds, run);
   const leftOut = Object.keys(run.options).filter((key) => !(key in cluster));
   const groups = groupsOf(done);

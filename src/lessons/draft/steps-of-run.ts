@@ -88,8 +88,8 @@ export function stepOf({ act, healed }: OtherAct): Step {
   if (act.act === 'apply' && act.namespace === undefined) return { apply: act.text };
   if (act.act === 'inject') return { break: act.fault };
   if (act.act === 'ask') {
-    // No text may contain these fields: a figure derives the first from the sender's name, and a saved run adds the second.
-    const { fromWorkload: _, callsFromSpecs: __, ...users } = act.users;
+    // No text may contain this field, which a figure derives from the sender's name.
+    const { fromWorkload: _, ...users } = act.users;
     return { users };
   }
   if (act.act === 'stopAsking' && act.name === undefined) return { users: 'stop' };

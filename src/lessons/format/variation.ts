@@ -1,6 +1,7 @@
 /** A lesson's `vary`: names and details that the seed chooses. Homework is replayed with them, so the choice must never change. */
 
 import type { Names } from '../../model/steps/steps.ts';
+import { hashOf } from '../../model/text/hash.ts';
 import type { Lesson, Variation } from './lesson.ts';
 
 /**
@@ -25,13 +26,4 @@ function valuesOf(variation: Variation): readonly [size: number, at: (index: num
   if (typeof variation !== 'string') return [variation.length, (index) => variation[index] ?? ''];
   const ends = variation.split('..').map(Number);
   return [Math.max(...ends) - Math.min(...ends) + 1, (index) => Math.min(...ends) + index];
-}
-
-/** FNV-1a, with MurmurHash3's final mix so that neighbouring seeds differ in the low bits too. */
-export function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (const character of text) hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return (hash ^ (hash >>> 16)) >>> 0;
 }

@@ -10,11 +10,11 @@ import { unlessStuck } from '../../model/steps/setback.ts';
 import { filled, type Names } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { History } from '../../runs/history/history.ts';
-import { withSourceOfCalls } from '../../runs/released/old-files.ts';
 import { runOf } from '../../runs/saving/run-of.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Check, Grade, GradeQuestion, StopData } from '../format/calls.ts';
+import { clusterOf } from '../format/cluster.ts';
 import {
   choiceAt,
   type HandIn,
@@ -87,7 +87,7 @@ function replayOf(
   closeStops: readonly number[] = [],
 ): Grade {
   const seed = lesson.cluster?.seed ?? (lesson.vary === undefined ? 1 : work.seed);
-  const options = { ...lesson.cluster, seed };
+  const options = { ...clusterOf(lesson), seed };
   const cluster = createCluster(options, work.names);
   let crashed: string | undefined;
   const onCrash = ({ address }: { readonly address: string }): void => {
@@ -199,8 +199,7 @@ class Replay {
       }
     };
     for (const input of inputs) {
-      const act =
-        'touch' in input ? touchOf(withSourceOfCalls(input.touch), stopData.stop, given) : actOf(input, stopData.stop);
+      const act = 'touch' in input ? touchOf(input.touch, stopData.stop, given) : actOf(input, stopData.stop);
       if (act === undefined) this.ignored++;
       else {
         passTo(nearestTick(since + input.ms));

@@ -5,6 +5,7 @@ import type { Act } from '../../model/protocol/act.ts';
 import { History } from '../../runs/history/history.ts';
 import { runOf } from '../../runs/saving/run-of.ts';
 import type { Entry, StopData, StopRun } from '../format/calls.ts';
+import { clusterOf } from '../format/cluster.ts';
 import type { HandIn, Homework } from '../format/homework.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
@@ -25,7 +26,7 @@ export class Student {
     loadAllParts();
     this.homework = JSON.parse(JSON.stringify('format' in given ? given : homeworkOf(given)));
     this.seed = seed;
-    this.history = new History(createCluster({ ...this.homework.lesson.cluster, seed }), () => 0);
+    this.history = new History(createCluster({ ...clusterOf(this.homework.lesson), seed }), () => 0);
     this.next();
   }
 

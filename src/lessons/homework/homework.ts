@@ -1,11 +1,13 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 
+import type { ClusterOptions } from '../../model/state/options.ts';
 import { type Files, type Names, type Step, variablesIn } from '../../model/steps/steps.ts';
+import { hashOf } from '../../model/text/hash.ts';
+import { withImagesOf } from '../format/cluster.ts';
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../format/homework.ts';
 import type { Goal, Lesson, Question, Stop, Task } from '../format/lesson.ts';
 import { filesHandedOutAt, filesOfSteps, ownStepsOf, solutionsOf, studentFilesOf } from '../format/named-files.ts';
 import { editedIn } from '../format/stop-files.ts';
-import { hashOf } from '../format/variation.ts';
 
 /**
  * What the student's page can mark by itself. `safe`: tasks and goals with `told: all`.
@@ -59,11 +61,17 @@ export function homeworkOf(lesson: Lesson, marking: Marking = 'safe'): Homework 
     const kept = Object.entries(lesson.stops[i]?.let ?? {}).filter(([name]) => isNeeded(name));
     return kept.length === 0 ? stop : { ...stop, let: Object.fromEntries(kept) };
   });
+  const given = {
+    ...pick(lesson, OF_LESSON),
+    ...(lesson.vary && { vary: varyOf(lesson.vary, isNeeded) }),
+    files,
+    stops,
+  };
   return {
     format: 'orrery-homework',
     version: 1,
     of: { ...signatureOf(lesson), ...pick(lesson, ['revision']) },
-    lesson: { ...pick(lesson, OF_LESSON), ...(lesson.vary && { vary: varyOf(lesson.vary, isNeeded) }), files, stops },
+    lesson: withImagesOf(lesson, given),
   };
 }
 
@@ -190,7 +198,7 @@ export function signatureOf(lesson: Lesson): Required<Omit<LessonSignature, 'rev
   const files = studentFilesOf(lesson);
   // Released versions left the removed options `literal` and `lenient` out of their hashes.
   const asWritten = (key: string, value: unknown): unknown => (key === 'literal' && value === true ? undefined : value);
-  const { lenient, ...written } = cluster ?? {};
+  const { lenient, ...written }: ClusterOptions & { lenient?: unknown } = cluster ?? {};
   const options = lenient !== undefined && Object.keys(written).length === 0 ? undefined : cluster && written;
   const hash = (value: unknown): string => hashOf(JSON.stringify(value, asWritten)).toString(36);
   const setup = stops.map((stop) => [stop.prepare, stop.do, stop.tasks?.length, stop.question?.answers.length]);

@@ -1,11 +1,11 @@
 /** Notices a task that is done before the one that it has to follow. */
 
 import { type Condition, isTriedInCopy, leavesOf } from '../../model/steps/conditions.ts';
+import { hashOf } from '../../model/text/hash.ts';
 import { podsOf } from '../../runs/steps/counting.ts';
 import { performerInCopy } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Task } from '../format/lesson.ts';
-import { hashOf } from '../format/variation.ts';
 import { conditionsOf } from './invariants.ts';
 import { looksBack } from './lasting-conditions.ts';
 

@@ -7,6 +7,7 @@ import { freshCluster } from '../../runs/steps/fresh-cluster.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Entry, StopData, StopRun } from '../format/calls.ts';
+import { clusterOf } from '../format/cluster.ts';
 import { type Control, type Lesson, type Stop, startOf } from '../format/lesson.ts';
 import { filesAt } from '../format/stop-files.ts';
 import { variablesOf } from '../format/variation.ts';
@@ -51,7 +52,7 @@ export const listening = (hear: Listener): Observer => ({
 /** The cluster in which a lesson begins. */
 export function clusterFor(lesson: Lesson, seed = lesson.cluster?.seed ?? 1): SimulatedCluster {
   loadAllParts();
-  return freshCluster({ ...lesson.cluster, seed }, KEPT_FRESH);
+  return freshCluster({ ...clusterOf(lesson), seed }, KEPT_FRESH);
 }
 
 /** As `flawsOf`, in a cluster from `clusterFor`. What observers find means something only if there are no flaws. */
@@ -143,7 +144,7 @@ const ofAnswers = ({ question }: Stop, { happened }: StopRun): Flaw[] =>
   });
 
 export function ofSetback({ why, path, what, found, instead }: Setback): Flaw {
-  if (why === 'refused') return [path, `The cluster refuses this: ${what}`];
+  if (why === 'refused') return [path, `The cluster refuses this: ${[what, instead].filter(Boolean).join(' ')}`];
   if (why === 'not-found')
     return [path, `Nothing in the cluster matches ${what}. Create it earlier, or change the condition.`];
   if (found === undefined)

@@ -51,6 +51,8 @@ function withoutWording(stop: Stop): unknown {
 /** The order of fields does not matter, nor how strictly the same work was marked. */
 function comparable(key: string, value: unknown): unknown {
   if (key === 'strict' || key === 'marking') return undefined;
+  // A cluster that has any image did not have to say so before 2.0.0.
+  if (key === 'knownImagesOnly' && value === false) return undefined;
   if (value?.constructor !== Object) return value;
   return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }

@@ -10,6 +10,7 @@ import { sh } from '../../model/text/shell-word.ts';
 import { type StepHost, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Doubt, Review, StopData, TeachingCalls, WrongWork } from '../format/calls.ts';
+import { clusterOf } from '../format/cluster.ts';
 import type { Stop, Task } from '../format/lesson.ts';
 import { studentFilesOf } from '../format/named-files.ts';
 import { filesAt } from '../format/stop-files.ts';
@@ -61,7 +62,7 @@ type Question = Parameters<TeachingCalls['review']>[0] & {
 export function reviewOf(question: Question): Review {
   const { lesson, isHomework = false, triesFixes = isHomework, tally = () => {} } = question;
   const seed = lesson.cluster?.seed ?? 1;
-  const host = stepHostOf(createCluster({ ...lesson.cluster, seed }));
+  const host = stepHostOf(createCluster({ ...clusterOf(lesson), seed }));
   const doubts: Doubt[] = [];
   let names = variablesOf(lesson, seed);
   /** The cluster of a student who has done no task, from the first stop that has any. */

@@ -9,6 +9,7 @@ import { isLessonMap } from '../../model/view-addresses.ts';
 import { beatStep, type Step } from '../../replay/steps.ts';
 import { linksOf } from '../../scene/kit/chain.ts';
 import { LOOK_BEYOND_MS, type StopData } from '../format/calls.ts';
+import { clusterOf } from '../format/cluster.ts';
 import { type Lesson, type Stop, shownAt, startOf } from '../format/lesson.ts';
 import { editedIn } from '../format/stop-files.ts';
 import { isPlayed } from '../format/stop-kinds.ts';
@@ -48,7 +49,7 @@ export class StopError extends Error {
 /** Plays a lesson in a new cluster. Tasks and goals are solved with their solutions, and a control is set as its question has it. */
 export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Telling): AsyncGenerator<LessonStep> {
   const seed = lesson.cluster?.seed ?? 1;
-  await replay.create({ ...lesson.cluster, seed });
+  await replay.create({ ...clusterOf(lesson), seed });
   const store = createStore<Visited>(() => ({ lesson, variables: variablesOf(lesson, seed), visits: [] }));
   const walk = new Walk(replay.stepper, store, () => replay.state.now);
   for (const index of lesson.stops.keys()) {

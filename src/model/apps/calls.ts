@@ -10,7 +10,7 @@ import { isAssumed } from '../objects/assumed.ts';
 import { keyOf, splitKey } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf, referencesOf } from '../objects/references.ts';
-import type { OptionalCall, UsersSpec, UsersView } from '../views/users.ts';
+import type { OptionalCall, UsersView } from '../views/users.ts';
 import { HIGHEST_WEB_PORT } from './app-roles.ts';
 import { dataServerAt, SOFTWARE } from './known-images.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
@@ -198,13 +198,6 @@ export const MOST_WITH_CALLS = 100;
 
 /** How `UsersSpec.callSwitches` names a call, from the keys of the workload and the Service. */
 export const callId = (from: string, to: string): string => `${from}>${to}`;
-
-/** With `callsFromSpecs`: a Service that does not exist may belong to an optional feature, so its call is off by default. */
-export const isCallMade = (
-  { callSwitches }: UsersSpec,
-  from: string,
-  { service, exists, isOperated, needsSwitch }: InferredCall,
-): boolean => callSwitches?.[callId(from, service)] ?? (exists && !isOperated && !needsSwitch);
 
 /** Whether these users' requests make a call. Where none has come to it yet, this says what would happen. */
 export function isCallOn(

@@ -11,6 +11,8 @@ export const MAX_FIGURE_BYTES = 200_000;
 export const MAX_FIGURE_FILE_BYTES = 1_000_000;
 
 export interface Figure extends WrittenFigure {
+  /** Its options that no longer exist, each with its path and a note. */
+  readonly removed?: readonly (readonly [path: string, note: string])[];
   readonly contents: FigureContents;
 }
 

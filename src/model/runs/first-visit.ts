@@ -5,7 +5,7 @@ import type { Act } from '../protocol/act.ts';
 import type { Frame } from '../state/frame.ts';
 import type { ClusterOptions } from '../state/options.ts';
 import { CURRENT_VERSION } from '../versions/releases.ts';
-import { ANY_NODE, WITH_CALLS } from '../views/users.ts';
+import { ANY_NODE } from '../views/users.ts';
 
 export const VISIT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 export const SHOP_PODS = 3;
@@ -38,7 +38,7 @@ spec:
 `;
 
 /** They come in through a worker, and turn to the next one if its plug is pulled. */
-const CUSTOMERS = { to: 'Service/default/shop', via: ANY_NODE, perSecond: 5, ...WITH_CALLS };
+const CUSTOMERS = { to: 'Service/default/shop', via: ANY_NODE, perSecond: 5 };
 
 /** Each act, and the time that is reached before the next. The visit opens at the last of these times. */
 export const VISIT_SETUP: readonly (readonly [Act, until: number])[] = [

@@ -1,5 +1,6 @@
 import type { Act } from '../protocol/act.ts';
 import type { SavedChoices } from '../protocol/choices.ts';
+import type { Removed } from '../released/removed-options.ts';
 import type { Caption, Mark, MessageView } from '../state/frame.ts';
 import type { ClusterOptions } from '../state/options.ts';
 import type { SecondTally } from '../views/users.ts';
@@ -18,10 +19,10 @@ export interface RunInput {
 export interface Run {
   readonly format: 'orrery-run';
   readonly version: 2;
-  /** Its options say whether its cluster is `lenient`. Until c8ab79a5 runs lack this, and all clusters were. */
-  readonly statesLeniency?: true;
-  /** Its options say whether it needs `formerMinikube`. Until 1.0.0 runs lack this, and all did. */
-  readonly statesMinikube?: true;
+  /** The major version of the Orrery that has saved it, or has converted it. Runs from before 2.0.0 lack it. */
+  readonly release?: number;
+  /** What was removed from it as it was opened: the options that it had, and the defaults of its release. */
+  readonly removed?: { readonly named: readonly Removed[]; readonly implied: readonly Removed[] };
   readonly name: string;
   readonly options: ClusterOptions;
   readonly inputs: readonly RunInput[];
@@ -68,6 +69,8 @@ export interface LoadReport {
   readonly missed?: readonly Missed[];
   /** Commands that fail now, in a run that does not say whether they failed then. */
   readonly failing?: readonly Missed[];
+  /** The removed options that it had, and the former defaults that may explain another ending. */
+  readonly removed?: readonly Removed[];
   /** The run's `sight` with today's names, if the run was saved without its choices. */
   readonly sight?: object;
 }

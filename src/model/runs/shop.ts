@@ -1,5 +1,5 @@
 import type { Act } from '../protocol/act.ts';
-import { ANY_NODE, WITH_CALLS } from '../views/users.ts';
+import { ANY_NODE } from '../views/users.ts';
 
 /** It can be updated without a gap, and needs so little CPU that only a small request lets a crowd exceed it. */
 const MANIFESTS = `apiVersion: apps/v1
@@ -53,5 +53,5 @@ spec:
 /** The shop and its customers, with which free play begins for a newcomer. */
 export const SHOP_SETUP: readonly (readonly [Act, thenMs: number])[] = [
   [{ act: 'apply', text: MANIFESTS }, 40_000],
-  [{ act: 'ask', users: { to: 'Service/default/shop', via: ANY_NODE, perSecond: 6, ...WITH_CALLS } }, 3_000],
+  [{ act: 'ask', users: { to: 'Service/default/shop', via: ANY_NODE, perSecond: 6 } }, 3_000],
 ];

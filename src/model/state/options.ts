@@ -42,8 +42,7 @@ export interface ClusterOptions {
   readonly seed?: number;
   /** The version of Kubernetes that the cluster begins with. Default: 1.35. */
   readonly version?: KubernetesVersion;
-  // `large` is the same as `kind`; programs that name it keep working.
-  readonly profile?: 'kind' | 'ha' | 'cloud' | 'large';
+  readonly profile?: 'kind' | 'ha' | 'cloud';
   /** 0: the control plane is hosted outside the cluster's nodes, as managed clusters do; it has no Node. */
   readonly controlPlanes?: number;
   readonly workers?: number;
@@ -60,15 +59,8 @@ export interface ClusterOptions {
   readonly networkPlugin?: boolean;
   /** False: kube-proxy is not installed, so the addresses of Services lead nowhere. */
   readonly kubeProxy?: boolean;
-  /**
-   * True: pods and components start as readily as they did until release c8ab79a5. Invented tags are pulled, for
-   * example. What such a release has saved is opened with this option, so that it keeps its ending.
-   */
-  readonly lenient?: boolean;
-  /** The default of `followsCalls` and `callsForAll` for all users, except those who ask from a pod. */
+  /** False: the requests of users do not depend on the calls between apps, unless those users say `followsCalls: true`. */
   readonly followsCalls?: boolean;
-  /** `minikube start` makes a cluster with kind's add-ons, as it did until 1.0.0. Runs of those releases are opened with it. */
-  readonly formerMinikube?: true;
   /**
    * What holds for images in all namespaces, by their names with or without a tag. False: it cannot be pulled. An
    * object describes it, as an entry of the ConfigMap `orrery-images` does.
@@ -76,6 +68,11 @@ export interface ClusterOptions {
   readonly images?: Readonly<Record<string, false | object>>;
   /** True: registries have only the images that Orrery knows or that are described, so that a typo fails to pull. */
   readonly knownImagesOnly?: boolean;
+  /**
+   * Registries have only these images, besides those that Orrery knows or that are described. A name without a tag
+   * stands for all of its tags. A lesson's cluster gets the images that the lesson names.
+   */
+  readonly namedImages?: readonly string[];
   readonly machines?: readonly MachineSpec[];
   /** Size of every machine that `machines` does not describe; quantities. */
   readonly nodeResources?: { readonly cpu?: string; readonly memory?: string; readonly pods?: string };

@@ -3,11 +3,8 @@ import type { SecondTally, Tally, UsersView } from '../views/users.ts';
 /** Requests that were lost, refused, or answered with an error. */
 export const unansweredOf = ({ failed, refused, lost }: Tally): number => failed + refused + lost;
 
-/** The same as users see it, with error pages and stalled requests. Faces, totals, stories and the timeline count these. */
-export const unservedOf = (tally: Tally): number =>
-  unansweredOf(tally) + (tally.errorPages ?? 0) + (tally.stalled ?? 0);
-
-export const servedAmong = ({ answered, errorPages = 0 }: Tally): number => answered - errorPages;
+/** The same as users see it, with stalled requests. Faces, totals, stories and the timeline count these. */
+export const unservedOf = (tally: Tally): number => unansweredOf(tally) + (tally.stalled ?? 0);
 
 /** Whether a request has gone unserved in the last two seconds that had any. */
 export const isFailingNow = ({ isAsking, seconds }: UsersView): boolean =>

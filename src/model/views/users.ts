@@ -1,16 +1,24 @@
+import type { ClusterOptions } from '../state/options.ts';
 import type { Match, Obstacle, Packet } from './packet.ts';
 
 /** As the sender of requests or as their way in: whichever node is up. */
 export const ANY_NODE = '*';
 
-/** How the page has apps call each other. */
+/** Users who follow the calls between apps, whatever the cluster's default is. */
 export const WITH_CALLS = { followsCalls: true, callsForAll: true } as const;
 
 /** A picture that sends requests from a pod tests one connection, and not the app behind it. */
-export const isOfUsers = ({ from }: UsersSpec): boolean => !from?.startsWith('Pod/');
+const isOfUsers = ({ from }: UsersSpec): boolean => !from?.startsWith('Pod/');
 
-/** These users follow the calls, unless they say themselves whether they do. */
-export const followingCalls = (users: UsersSpec): UsersSpec => (isOfUsers(users) ? { ...WITH_CALLS, ...users } : users);
+/** The users with their defaults: they follow the calls, unless they or else the cluster's options say otherwise. */
+export function followingCalls(users: UsersSpec, options: Pick<ClusterOptions, 'followsCalls'>): UsersSpec {
+  const isDefault = users.followsCalls === undefined && isOfUsers(users) && options.followsCalls !== false;
+  return isDefault ? { ...users, followsCalls: true } : users;
+}
+
+/** Whether pods make their calls for commands too while these users ask. */
+export const callsForAll = (users: UsersSpec): boolean =>
+  users.followsCalls === true && (users.callsForAll ?? isOfUsers(users));
 
 /**
  * Who asks for what, how often and how. It is written into saved runs, so fields may be added, and none may change its
@@ -66,17 +74,13 @@ export interface UsersSpec {
   readonly keepsNames?: boolean;
   /**
    * Before it answers, a pod calls every Service that its own variables, arguments and files name, and answers with
-   * status 500 if a call fails. This is an assumption about the app.
+   * status 500 if a call fails. This is an assumption about the app. Default: true, unless the cluster's options say
+   * false or the requests come from a pod.
    */
   readonly followsCalls?: boolean;
   /**
-   * With `followsCalls`: the calls come from the pod's spec and the current ConfigMaps, and a changed address that leads
-   * to no Service is left out. Drills use this, and so do the runs that 1.0 has saved.
-   */
-  readonly callsFromSpecs?: boolean;
-  /**
    * With `followsCalls`: while these users ask, pods make their calls for the requests of commands such as curl too, and
-   * log those that fail.
+   * log those that fail. Default: true, unless the requests come from a pod.
    */
   readonly callsForAll?: boolean;
   /** With `followsCalls`: each pod keeps the cluster address of a Service for as long as the name server's answer allows. */
@@ -96,10 +100,10 @@ export interface UsersSpec {
  */
 export type RequestEnd = 'answered' | 'failed' | 'refused' | 'lost';
 
-/** How many requests came to what; `sent` is all of them, those on their way included. */
+/** How many requests came to what; `sent` is all of them, those on their way included. An error page counts as `failed`. */
 export interface Tally extends Readonly<Record<RequestEnd, number>> {
   readonly sent: number;
-  /** Of those that are `answered`, how many got an error page such as 404. */
+  /** Of those that have `failed`, how many got an error page with a status below 500, such as 404. */
   readonly errorPages?: number;
   /** Of those on their way, how many wait at a proxy whose own packet was lost. */
   readonly stalled?: number;
@@ -181,7 +185,7 @@ export interface Served {
   readonly percent: number;
   /** The key of the Service that the pod of the newest bad request has called in vain. */
   readonly failingCall?: string;
-  /** The status of that request, if it got an error page such as 404, which the tallies count as an answer. */
+  /** The status of that request, if it got an error page such as 404. */
   readonly errorStatus?: number;
   /** That request got status 502 or 504, with which a server says that another one has failed it. */
   readonly isBadGateway?: true;
@@ -267,7 +271,7 @@ export interface LookUp {
 export interface RequestLike {
   readonly endpoint?: string;
   readonly isBad?: boolean;
-  /** With `isBad`: so is one that got an error page such as 404, or that is stalled. */
+  /** With `isBad`: so is one that is stalled. */
   readonly asUsersSee?: boolean;
   /** Name of those who have sent it. */
   readonly users?: string;

@@ -44,7 +44,7 @@ export function startUsers(
       name: nameOf(entrance, index),
       perSecond: perSecond / used.length,
       followsCalls: true,
-      callsFromSpecs: true,
+      callsForAll: false,
       callsKeepNames: true,
     };
     actor.act({ act: 'ask', users: { ...users, ...wayTo(actor.cluster, entrance), callSwitches } });
@@ -88,7 +88,9 @@ export interface Break {
 }
 
 export function breaksIn(request: FollowedRequest, service: string, from?: string): Break[] {
-  if (request.end === 'answered') return [];
+  // An error page does not serve a user, while a call only has to reach its server.
+  const isErrorPage = from === undefined && (request.status ?? 0) >= 400;
+  if (request.end === 'answered' && !isErrorPage) return [];
   const inner = (request.calls ?? []).flatMap((call) => breaksIn(call.request, call.to, call.from));
   if (inner.length > 0) return inner;
   const isOfDns = request.lookUp === undefined && request.stops[0]?.came.port === 53;

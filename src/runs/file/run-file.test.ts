@@ -15,8 +15,7 @@ import { readRun, runFromPayload, runToPayload } from './run-file.ts';
 const run: Run = {
   format: 'orrery-run',
   version: 2,
-  statesLeniency: true,
-  statesMinikube: true,
+  release: 2,
   name: 'main',
   options: { seed: 3, workers: 2 },
   inputs: [{ at: 5, after: 12, input: { act: 'cordon', node: 'kind-worker', unschedulable: true } }],
@@ -38,12 +37,27 @@ const RELEASED = ['deploy-and-node-death', 'ha-etcd-five', 'own-manifest'];
 const entered = (input: unknown): object => ({ inputs: [{ at: 5, after: 12, input }] });
 
 describe('a saved run', () => {
-  it('keeps the minikube of its release', () => {
-    const inputs = [{ at: 5, after: 12, input: { act: 'type', terminal: '1', text: 'minikube start\n' } }];
-    const optionsOf = (change: object): object => readRun(JSON.stringify({ ...run, ...change })).options;
-    expect(optionsOf({ inputs, statesMinikube: undefined })).toEqual({ ...run.options, formerMinikube: true });
-    expect(optionsOf({ inputs })).toEqual(run.options);
-    expect(optionsOf({ statesMinikube: undefined })).toEqual(run.options);
+  it('loses the options that were removed, and says which they were', () => {
+    const users = { to: 'Service/default/web', followsCalls: true };
+    const options = { ...run.options, profile: 'large', lenient: true, formerMinikube: true };
+    const old = { ...run, options, ...entered({ act: 'ask', users: { ...users, callsFromSpecs: true } }) };
+    expect(readRun(JSON.stringify(old))).toEqual({
+      ...run,
+      ...entered({ act: 'ask', users }),
+      options: { ...run.options, profile: 'kind' },
+      removed: { named: ['lenient', 'formerMinikube', 'large', 'callsFromSpecs'], implied: [] },
+    });
+  });
+
+  it('says which defaults of its release have gone', () => {
+    const impliedBy = (change: object): unknown =>
+      readRun(JSON.stringify({ ...run, release: undefined, ...change })).removed?.implied;
+    const minikube = entered({ act: 'type', terminal: '1', text: 'minikube start\n' });
+    const asking = entered({ act: 'ask', users: { to: 'Service/default/web' } });
+    expect(impliedBy(minikube)).toEqual(['lenient', 'formerMinikube']);
+    expect(impliedBy({ ...minikube, statesLeniency: true, statesMinikube: true })).toBeUndefined();
+    expect(impliedBy({ ...asking, statesLeniency: true })).toEqual(['ignoredCalls']);
+    expect(impliedBy({ ...asking, release: 2 })).toBeUndefined();
   });
 
   it('comes back as it was', () => {

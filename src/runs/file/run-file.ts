@@ -4,7 +4,7 @@ import type { Run, RunInput } from '../../model/runs/run.ts';
 import { MOST_WORKERS, tooManyWorkers } from '../../model/runs/sizes.ts';
 import { messageOf } from '../../model/text/mistake.ts';
 import { readJson } from '../../model/text/read-json.ts';
-import { withLeniency, withMinikube, withSourceOfCalls } from '../released/old-files.ts';
+import { converted } from '../released/old-files.ts';
 import { fromPayload, toPayload } from './payload.ts';
 
 export { NewerRunError, RunError };
@@ -45,11 +45,9 @@ export function readRun(text: string): Run {
   return {
     format: RUN_FORMAT,
     version: RUN_VERSION,
-    statesLeniency: true,
-    statesMinikube: true,
+    release: 2,
     name: typeof run.name === 'string' && run.name.trim() !== '' ? run.name.slice(0, 60) : 'main',
-    options: withMinikube(withLeniency(options, run.statesLeniency), run.statesMinikube, text),
-    inputs: read,
+    ...converted(run, options, read),
     until: end,
     ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),
     ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
@@ -94,7 +92,7 @@ function checkOptions(options: Record<string, unknown>): void {
 
 function readInput(value: unknown, where: string): RunInput {
   const entered = record(value, where);
-  const input = withSourceOfCalls(readAct(entered.input, `${where}.input`));
+  const input = readAct(entered.input, `${where}.input`);
   const { refused, failed } = entered;
   return {
     ...position(entered, where),

@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
+import type { Run } from '../../model/runs/run.ts';
+import { sample } from '../../server/test-released.ts';
 import { readRun } from '../file/run-file.ts';
 import { differencesOf } from '../saving/ending.ts';
 import { open, Player } from '../saving/test-runs.ts';
@@ -57,11 +59,32 @@ it('the notice names a full node, a starved server and a probe that has killed a
   ]);
 });
 
-it('a run of an earlier release still pulls an invented tag, also when it is saved again, and a new run does not', () => {
+/** A run as a release before 1.0.0 has saved it, whose pods all ran. */
+function asOld(player: Player, ending?: Record<string, string>): Run {
+  const { release: _new, ending: _ending, digest: _digest, ...old } = player.save();
+  return readRun(JSON.stringify({ ...old, ...(ending && { ending, digest: '0' }) }));
+}
+
+it('a run of an earlier release no longer pulls an invented tag, and its notice says why', () => {
   const player = new Player({ seed: 1, workers: 1 });
   player.type('kubectl run web --image=someone/web:nope');
-  const { statesLeniency: _new, ending: _ending, digest: _digest, ...old } = player.save();
-  const reopened = open(readRun(JSON.stringify(old))).player.save();
-  const endings = [reopened, open(reopened).player.save(), open(player.save()).player.save()];
-  expect(endings.map(({ ending }) => ending?.['Pod web'])).toEqual(['1 Running', '1 Running', '1 ImagePullBackOff']);
+  expect(open(asOld(player, { ...player.save().ending, 'Pod web': '1 Running' })).report).toMatchObject({
+    differences: [{ of: 'Pod web', was: '1 Running', is: '1 ImagePullBackOff' }],
+    removed: ['lenient'],
+  });
+  expect(open(asOld(player)).report).toEqual({
+    missed: [{ act: 'start pod web', why: expect.stringContaining('someone/web:nope') }],
+    removed: ['lenient'],
+  });
+  expect(open(player.save()).report).toEqual({});
+});
+
+it('a run whose users ignored the calls gets a note only if a call fails', () => {
+  const player = new Player({ seed: 1, workers: 1 });
+  player.act({ act: 'apply', text: sample('2b3f78eb/cafe.yaml') });
+  player.act({ act: 'ask', users: { to: 'Service/default/shop' } });
+  expect(open(asOld(player)).report).toEqual({});
+  player.type('kubectl scale deployment stock --replicas=0');
+  expect(open(asOld(player)).report).toEqual({ removed: ['ignoredCalls'] });
+  expect(open(player.save()).report).toEqual({});
 });

@@ -3,9 +3,13 @@
  * failures, so a pod that now has one of them has fared differently.
  */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { imageNamed, inventedTagOf } from '../../engine/components/runtime/images.ts';
 import type { Container, ContainerStatus, Event, Pod } from '../../model/api/generated/types.ts';
-import type { Missed } from '../../model/runs/run.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import type { Removed } from '../../model/released/removed-options.ts';
+import type { LoadReport, Missed, Run } from '../../model/runs/run.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
+import type { CallTally } from '../../model/views/users.ts';
 
 const anyOf = (...patterns: RegExp[]): RegExp =>
   new RegExp(`.*(?:${patterns.map(({ source }) => source).join('|')}).*`);
@@ -19,6 +23,9 @@ const AT_START = anyOf(
   /failed switching to|chown: changing ownership of '\/(?:data|var\/lib)|FATAL CONFIG FILE|append-only dir|but are exclusive/,
   /mkdir: cannot create directory '\/var\/lib\/(?:postgresql|mysql)/,
 );
+
+/** What the kubelet says when runc refuses a container, or when its token's volume cannot be made. */
+const OF_STARTS = anyOf(/container init was OOM-killed|contains nul byte|error mounting|"kube-root-ca\.crt" not found/);
 
 /** What the kubelet says when a probe goes astray, or reaches a server that does not speak HTTP. */
 const OF_PROBES = anyOf(/probe failed: Get .*(?:redirects|: EOF|malformed HTTP|dial tcp 127\.0\.0\.1)/);
@@ -72,6 +79,14 @@ const usesHttps = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: C
     (handler) => handler?.httpGet?.scheme === 'HTTPS',
   );
 
+/** In those releases, an unknown image listened on every port that a probe named. */
+function isOfUndeclaredPort(message: string, containers: readonly Container[]): boolean {
+  const port = Number(/probe failed: .*dial tcp [\d.]+:(\d+): connect: connection refused/.exec(message)?.[1]);
+  const isOther = ({ image = '', ports = [] }: Container): boolean =>
+    !imageNamed(image).known && ports.length > 0 && ports.every(({ containerPort }) => containerPort !== port);
+  return port > 0 && containers.every(isOther);
+}
+
 function failedPods(cluster: SimulatedCluster): Missed[] {
   const events = cluster.list('Event') as Event[];
   const found = (cluster.list('Pod') as Pod[]).flatMap((pod) => {
@@ -90,12 +105,30 @@ function failedPods(cluster: SimulatedCluster): Missed[] {
         message === 'PostStartHook failed' && spec.containers.some(({ lifecycle }) => lifecycle?.postStart?.tcpSocket);
       const why =
         (hasEnded ? AT_START.exec(cluster.logs(namespace, name, container.name))?.[0] : undefined) ??
+        (inventedTagOf(container.image) && said.find((message) => message.startsWith('Failed to pull'))) ??
+        said.find((message) => OF_STARTS.test(message) || isOfUndeclaredPort(message, spec.containers)) ??
         said.find((message) => OF_PROBES.test(message) || isRedirected(message) || isOfTcpHook(message));
       return why === undefined ? [] : [[container.image, { act: `start pod ${name}`, why }]];
     });
   });
   // Replicas fail alike.
   return [...new Map(found).values()];
+}
+
+/** The removed options that a run had, and those of its release's defaults that can explain how it ends now. */
+export function notesOn({ removed }: Run, cluster: SimulatedCluster, report: LoadReport): Removed[] {
+  if (removed === undefined) return [];
+  const { differences = [], missed = [], failing = [] } = report;
+  const failed = cluster.users().flatMap(({ calls = [] }) => calls.filter((call) => call.failed > 0));
+  const isMissing = ({ to }: CallTally): boolean =>
+    cluster.get('Service', splitKey(to).namespace, splitKey(to).name) === undefined;
+  const matters: Partial<Record<Removed, boolean>> = {
+    lenient: differences.some(({ of }) => /^(Pod |Node$)/.test(of)) || missed.some(({ act }) => /^start pod/.test(act)),
+    formerMinikube: differences.length + missed.length + failing.length > 0,
+    callsFromSpecs: failed.some(isMissing),
+    ignoredCalls: failed.length > 0,
+  };
+  return [...new Set([...removed.named, ...removed.implied.filter((name) => matters[name])])];
 }
 
 /** A command that changes the cluster. */

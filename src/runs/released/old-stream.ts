@@ -61,7 +61,7 @@ export class OldStream {
  */
 export function oldDrawsAtZero(options: ClusterOptions, nodes: number): number | undefined {
   const { profile, addons = true, etcdMembers = 1, ready = true, controlPlanes = 1 } = options;
-  if (!ready || controlPlanes !== 1 || profile === 'ha' || profile === 'large') return undefined;
+  if (!ready || controlPlanes !== 1 || profile === 'ha') return undefined;
   const outsideEtcd = etcdMembers > 1 ? -12 : 0;
   if (profile === 'cloud') return addons ? 564 + 120 * nodes + outsideEtcd : undefined;
   return (addons ? 506 + 116 * nodes : 377 + 43 * nodes) + outsideEtcd;

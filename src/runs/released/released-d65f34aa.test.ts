@@ -84,12 +84,11 @@ it('a stored lab has its progress, its cluster, its files and its terminals', ()
   expect(cluster.terminal('3').text).toMatch(/Zoë was here\nbuy crème fraîche\n.*Welcome to nginx!/s);
 });
 
-it('a program that uses diagnose() prints the same lines, apart from the wording of its sentences', () => {
+it('a program that uses diagnose() prints the same lines, apart from their wording and the removed option lenient', () => {
   const body = sample('d65f34aa/diagnose.mjs').replace(/^import (\{.*\}) from 'kube-orrery';/m, 'const $1 = library;');
   const printed: string[] = [];
   new Function('library', 'console', body)(library, { log: (line: string) => printed.push(line) });
   const withoutWording = (line: string): string => line.replace(/^ {2}\S.*/, '  a sentence');
-  expect(printed.map(withoutWording)).toEqual(
-    sample('d65f34aa/diagnose.txt').trimEnd().split('\n').map(withoutWording),
-  );
+  const corrected = sample('d65f34aa/diagnose.txt').replace('= lenient=true Running', '= lenient=true Pending');
+  expect(printed.map(withoutWording)).toEqual(corrected.trimEnd().split('\n').map(withoutWording));
 });

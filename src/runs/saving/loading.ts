@@ -2,7 +2,7 @@ import type { LoadReport, Missed, Run } from '../../model/runs/run.ts';
 import { titleOf } from '../history/act-title.ts';
 import type { History } from '../history/history.ts';
 import { type Script, scriptOf } from '../history/playhead.ts';
-import { newFailures, WRITES } from '../released/corrections.ts';
+import { newFailures, notesOn, WRITES } from '../released/corrections.ts';
 import { RunOfFirstReleases } from '../released/first-releases.ts';
 import { differencesOf } from './ending.ts';
 
@@ -61,7 +61,9 @@ export class Loading {
       ...(differences.length > 0 && { differences }),
       ...(missed.length > 0 && { missed }),
     };
-    return old?.completed(report, history.cluster, unrecorded, mayDiffer) ?? report;
+    const whole = old?.completed(report, history.cluster, unrecorded, mayDiffer) ?? report;
+    const removed = notesOn(run, history.cluster, whole);
+    return removed.length > 0 ? { ...whole, removed } : whole;
   }
 
   /** A command that still runs at the end may be waiting in vain for what once came at once. A copy finds that out. */

@@ -1,7 +1,6 @@
 import type { ClusterOptions } from '../../engine/cluster.ts';
 import { isFields } from '../../model/api/unvalidated.ts';
 import type { Query } from '../../model/channel/query.ts';
-import type { Act } from '../../model/protocol/act.ts';
 import type { Run, RunActs, RunInput } from '../../model/runs/run.ts';
 import type { History } from '../history/history.ts';
 import { isBefore, type RecordedInput } from '../history/playhead.ts';
@@ -10,16 +9,10 @@ import { choicesToSave } from './saved-choices.ts';
 
 const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 }, lastChoice: undefined };
 
-/** A file that does not say where the calls come from is read as one of an earlier release. */
-const savedAct = (act: Act): Act =>
-  act.act === 'ask' && act.users.followsCalls
-    ? { ...act, users: { ...act.users, callsFromSpecs: act.users.callsFromSpecs === true } }
-    : act;
-
 const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInput): RunInput => ({
   at,
   after,
-  input: savedAct(input),
+  input,
   ...(refusal !== undefined && { refused: true }),
   ...((failure ?? during?.failure) !== undefined && { failed: true }),
 });
@@ -41,8 +34,7 @@ export function runOf(history: History | undefined, options: ClusterOptions, sig
   const run = {
     format: 'orrery-run',
     version: 2,
-    statesLeniency: true,
-    statesMinikube: true,
+    release: 2,
     name,
     options,
     inputs: inputs.map(savedInput),

@@ -3,7 +3,20 @@
 import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
 import { VERSIONS } from '../../model/versions/releases.ts';
 import { conditions, OUTCOME } from './conditions.ts';
-import { choice, either, type Fields, fields, list, map, number, oneOf, type Schema, text, whole } from './forms.ts';
+import {
+  choice,
+  either,
+  type Fields,
+  fields,
+  list,
+  map,
+  number,
+  oneOf,
+  removed,
+  type Schema,
+  text,
+  whole,
+} from './forms.ts';
 import { SHORT_ACTIONS } from './short-actions.ts';
 
 const SIDE = either(
@@ -28,13 +41,13 @@ export const USERS = fields(
     keepsNames: { type: 'boolean', description: 'They cache the answers of DNS.' },
     followsCalls: {
       type: 'boolean',
-      description: 'A request fails if a call that its pod makes to another app fails.',
+      description: 'False: a request is served even if a call that its pod makes to another app fails.',
     },
     callsForAll: {
       type: 'boolean',
-      description: 'With followsCalls: pods make their calls for commands such as curl too.',
+      description: 'False: pods make no calls for the requests of commands such as curl.',
     },
-    callSwitches: map('With followsCalls: turns single calls, named as CALLER>SERVICE, on or off.', {
+    callSwitches: map('Turns single calls, named as CALLER>SERVICE, on or off.', {
       type: 'boolean',
     }),
     waits: { type: 'boolean', description: 'They begin when the Service has a ready endpoint.' },
@@ -120,18 +133,22 @@ export const CLUSTER = fields('The cluster to begin with. The default has one co
   addons: { type: 'boolean', description: 'Whether CoreDNS, kube-proxy and kindnet run.' },
   networkPlugin: { type: 'boolean', description: 'False: the nodes are NotReady until a network plugin is installed.' },
   kubeProxy: { type: 'boolean', description: 'False: Services do not work until kube-proxy is installed.' },
-  lenient: {
-    type: 'boolean',
-    description: 'True: invented tags are pulled, and pods start under the looser rules of version 0.1.0.',
-  },
+  lenient: removed('Pods start by the same rules in every cluster. If one does not start, correct its manifest.'),
   knownImagesOnly: {
     type: 'boolean',
-    description: 'True: only images that Orrery knows or that are described can be pulled, so a mistyped one fails.',
+    description:
+      'True: only images that Orrery knows or that are described can be pulled. False: nearly any image can. By default, a lesson also has those that it names, and a figure or a lab has any.',
   },
+  namedImages: list(
+    'With this list, an unknown image can be pulled only if it is listed, described or named by the lesson. A name without a tag stands for all its tags.',
+    { type: 'string' },
+    0,
+    2_000,
+  ),
   images: map('Descriptions of images, by their names. `{ inherit: true }` only says that an image exists.', true),
   followsCalls: {
     type: 'boolean',
-    description: 'True: a request of users fails if a call that its pod makes to another app fails, as in free play.',
+    description: 'False: a request of users is served even if a call that its pod makes to another app fails.',
   },
   bare: { type: 'boolean', description: 'True: machines on which nobody has run kubeadm yet.' },
   machines: list('Machines, one by one.', { ...map('A machine.', true), required: ['name', 'role'] }),

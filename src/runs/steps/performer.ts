@@ -17,8 +17,9 @@ import { type Files, isWait, type Step } from '../../model/steps/steps.ts';
 import { asWritten } from '../../model/text/as-written.ts';
 import type { UsersSpec } from '../../model/views/users.ts';
 import { refusalOf } from '../history/playhead.ts';
-import { whyNone } from './counting.ts';
+
 import { TERMINAL, Watch } from './watch.ts';
+import { whyPodsFail, whyUnmet } from './why-unmet.ts';
 
 /** What has not happened after so much virtual time, or so many messages, is taken never to happen. */
 export const PATIENCE_MS = 900_000;
@@ -109,7 +110,12 @@ export class Performer {
       this.until(isWait(step) ? step.wait : undefined, at);
       if (typeof step === 'object' && 'write' in step) this.pass(WRITING_MS);
       if (isStrict && typeof step === 'string' && this.host.cluster.terminal(this.terminal).status !== 0)
-        throw new SetbackError({ why: 'refused', path: at, what: this.watch.printed.at(-1)?.text ?? step });
+        throw new SetbackError({
+          why: 'refused',
+          path: at,
+          what: this.watch.printed.at(-1)?.text ?? step,
+          instead: whyPodsFail(this.watch.cluster),
+        });
     }
   }
 
@@ -132,7 +138,7 @@ export class Performer {
       path,
       what: asWritten(unmet),
       found: watch.count(unmet),
-      instead: whyNone(watch.cluster, unmet),
+      instead: whyUnmet(watch.cluster, unmet),
     });
   }
 

@@ -22,8 +22,6 @@ export interface Still extends Measured {
   /** The part of a picture's sheet that its films are to show. */
   readonly spans?: Spans;
   readonly plan?: Plan;
-  /** Whether its check has found that it needs a lenient cluster. Before 1.1.0, no build said. */
-  readonly lenient?: boolean;
   readonly controls: FigureControls;
   readonly caption: string;
   readonly wide: Drawing;

@@ -2,16 +2,13 @@
 
 import { playMoves } from '../../figures/controls/trials.ts';
 import { type Film, type FilmFrame, loadFigures, mistakeOf, record, sceneAt } from '../../figures/index.ts';
-import { whyLenient } from '../../figures/leniency.ts';
 import { type Recorded, type RecordOptions, usualMoves } from '../../figures/record.ts';
-import { hasFailedToStart } from '../../figures/setup.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { placeOfStep, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { firstValueOf, isPlayable, listOfValues } from '../../model/figures/controls.ts';
 import { type Figure, type FigureMistake, plainText } from '../../model/figures/figure.ts';
 import { languageNamedIn } from '../../model/figures/language.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
-import { unlessStuck } from '../../model/steps/setback.ts';
 import { USUAL_LIMIT } from '../../model/work.ts';
 import { languageFor } from '../../words/languages.ts';
 import { type FoundFigure, sourceOf } from '../figures/findings.ts';
@@ -68,12 +65,8 @@ export async function pictureInThisProcess(
   const moves = usualMoves(figure);
   let film: Film;
   try {
-    const asWritten = { layout: width < WIDE_FROM ? 'narrow' : 'wide', value, moves } as const;
-    const strict = unlessStuck(() => played(figure, asWritten));
-    const warning = strict === undefined || hasFailedToStart(strict.cluster) ? whyLenient(figure) : undefined;
-    if (warning) console.warn(report(warning));
-    const options = { ...asWritten, lenient: warning !== undefined };
-    const first = strict && !warning ? strict : played(figure, options);
+    const options = { layout: width < WIDE_FROM ? 'narrow' : 'wide', value, moves } as const;
+    const first = played(figure, options);
     const { plan } = first.recorder.camera;
     ({ film } = plan ? played(figure, { ...options, plan }) : first);
   } catch (error) {

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { dirname, relative, resolve } from 'node:path';
-import { checkFigure, type Films, type Fit, filmsOf, HIGHER_LIMIT, stillOf } from '../../figures/index.ts';
+import { checkFigure, type Films, type Fit, filmsOf, stillOf } from '../../figures/index.ts';
 import { isPlayable } from '../../model/figures/controls.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import { languageNamedIn } from '../../model/figures/language.ts';
@@ -94,6 +94,9 @@ export type Checked =
   | { readonly still: BuiltFigure['still']; readonly remarks: readonly FigureMistake[] }
   | { readonly mistakes: readonly FigureMistake[] };
 
+/** For controls, which are tried in several orders, for the architecture's demos, and for the users that a map gets without asking for them. */
+const HIGHER_LIMIT = 3 * USUAL_LIMIT;
+
 export function checkedOf(figure: Figure, allowance: Allowance): Checked {
   const needsMore =
     isPlayable(figure) || figure.parts !== undefined || (figure.layers !== undefined && figure.users === undefined);
@@ -102,7 +105,7 @@ export function checkedOf(figure: Figure, allowance: Allowance): Checked {
     return withinLimit({ ...allowance, limit }, () => {
       const { mistakes, remarks, fit } = checkFigure(figure);
       if (mistakes.length > 0) return { mistakes };
-      return { still: stillOf(figure, { lenient: false, ...fit }, latestFilmsOf(figure, fit)), remarks };
+      return { still: stillOf(figure, fit, latestFilmsOf(figure, fit)), remarks };
     });
   } catch (error) {
     if (!(error instanceof WorkLimitError)) throw error;

@@ -63,7 +63,7 @@ function picturesOf({ title, text, files }: GalleryEntry, fit: Fit | undefined):
   const read = readFigure(text, files);
   if ('mistakes' in read) throw new Error(`The figure "${title}": ${read.mistakes[0]?.what}`);
   const films = filmsOf(read.figure, fit);
-  const still = stillOf(read.figure, { ...fit, lenient: false }, films);
+  const still = stillOf(read.figure, fit, films);
   return { still, recordings: recordFigure(films, still.controls) };
 }
 

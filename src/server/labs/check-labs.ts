@@ -5,7 +5,7 @@ import { readPage } from '../../labs/block-rules.ts';
 import type { Command } from '../../labs/commands.ts';
 import { pageName } from '../../labs/page-name.ts';
 import { filledIn } from '../../labs/placeholder-values.ts';
-import { readSettings } from '../../labs/read-settings.ts';
+import { LAB_SCHEMA, readSettings } from '../../labs/read-settings.ts';
 import {
   arrivalAt,
   commandsOf,
@@ -21,6 +21,7 @@ import {
   setUpFor,
 } from '../../labs/settings.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
+import { removedIn } from '../../runs/schema/check.ts';
 import { lineIn } from '../../runs/schema/read.ts';
 import { bytesAt, type Finding, reportOf, textAt } from '../commands/files.ts';
 import { type Downloader, OFFLINE } from './downloads.ts';
@@ -113,6 +114,8 @@ class LabCheck {
     const read = readSettings(text);
     for (const { line, what } of 'mistakes' in read ? read.mistakes : []) this.#refuse(path, { line, what });
     this.#settings = 'value' in read ? read.value : NO_SETTINGS;
+    for (const [field, what] of removedIn(this.#settings, LAB_SCHEMA))
+      console.error(reportOf(path, { line: lineIn(text, field), level: 'note', what }));
     for (const file of filesOf(this.#settings)) {
       const bytes = bytesAt(join(dirname(path), file), MAX_LAB_FILE_BYTES);
       if ('what' in bytes) this.#refuse(path, { line: lineIn(text, 'files'), what: `${file}: ${bytes.what}` });

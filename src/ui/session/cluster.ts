@@ -2,7 +2,6 @@ import type { ClusterOptions } from '../../model/cluster.ts';
 import type { Act, Outcome as InputResult } from '../../model/protocol/act.ts';
 import type { Start } from '../../model/protocol/playback.ts';
 import type { Run } from '../../model/runs/run.ts';
-import { followingCalls } from '../../model/views/users.ts';
 import { markOwnFrom } from './authorship.ts';
 import type { Session } from './session.ts';
 
@@ -17,15 +16,6 @@ export function createCluster(session: Session, options: ClusterOptions, start: 
   source.create(options, start);
 }
 
-/** In a lesson, the options of its cluster decide. In free play and in a detour, requests follow the calls. */
-export function followsCalls({ view }: Session): boolean {
-  const { ledBy } = view.getState();
-  return ledBy === undefined || ledBy === 'detour';
-}
-
-const withCalls = (session: Session, act: Act): Act =>
-  act.act === 'ask' && followsCalls(session) ? { ...act, users: followingCalls(act.users) } : act;
-
 /** A reader who goes on acting has accepted the branch that an undo or an act in the past began. */
 const closeBranchNotice = ({ past }: Session): void => past.setState({ begun: undefined });
 
@@ -34,7 +24,7 @@ export async function attempt(session: Session, input: Act): Promise<void> {
   const { source, view } = session;
   view.setState({ refusal: null });
   closeBranchNotice(session);
-  const { error } = await source.input(withCalls(session, input));
+  const { error } = await source.input(input);
   if (error !== undefined) view.setState({ refusal: { act: input.act, message: error.message } });
 }
 
@@ -44,7 +34,7 @@ export async function attempt(session: Session, input: Act): Promise<void> {
  */
 export async function attemptAll(session: Session, acts: readonly Act[]): Promise<string | undefined> {
   closeBranchNotice(session);
-  const outcomes = await Promise.all(acts.map((act, i) => session.source.input(withCalls(session, act), i > 0)));
+  const outcomes = await Promise.all(acts.map((act, i) => session.source.input(act, i > 0)));
   return outcomes
     .map(({ error, results = [] }) => error?.message ?? results.find(({ verb }) => verb === 'failed')?.status?.message)
     .find(Boolean);

@@ -3,7 +3,7 @@ import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { ANY_NODE, WITH_CALLS } from '../../model/views/users.ts';
 import type { Mirror } from '../../replay/mirror/mirror.ts';
-import { attempt, followsCalls } from './cluster.ts';
+import { attempt } from './cluster.ts';
 import { playUnlessPaused } from './reader-pause.ts';
 import { useMirror } from './selectors.ts';
 import type { Session } from './session.ts';
@@ -28,10 +28,9 @@ export function letUsersIn(
   how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND },
 ): void {
   const { from = senderFor(session.mirror, service), via = ANY_NODE, ...rest } = how;
-  const calls = followsCalls(session) && WITH_CALLS;
   void attempt(session, {
     act: 'ask',
-    users: { to: service, via, ...calls, ...rest, ...(from !== 'outside' && { from }) },
+    users: { to: service, via, ...rest, ...(from !== 'outside' && { from }) },
   });
   // A lesson keeps the clock still between its stops. Elsewhere only the reader pauses it.
   if (session.view.getState().ledBy) playUnlessPaused(session);

@@ -8,11 +8,19 @@ const HISTORY_MS = 90_000;
 
 /** A read of Leases shows a skipped renewal once. The renewals after it are stored, each with a version of its own. */
 export function noteRead({ heartbeats }: Shortcuts, kind: string): void {
-  if (kind === 'Lease') heartbeats?.interrupt(HISTORY_MS);
+  if (kind !== 'Lease' || heartbeats === undefined) return;
+  heartbeats.interrupt(HISTORY_MS);
+  heartbeats.shown ??= {};
+}
+
+/** A list has shown the Leases with their skipped renewals, so a watch may go on from its revision. */
+export function noteListOfLeases({ heartbeats }: Shortcuts, revision: number): void {
+  if (heartbeats?.shown && heartbeats.shown.listedAt === undefined) heartbeats.shown = { listedAt: revision };
 }
 
 /** A watch sees each write. Without a kind, it watches everything. */
 export function noteWatch({ heartbeats, backlog }: Shortcuts, kind?: string): void {
   backlog?.watch();
   if (kind === undefined || kind === 'Lease') heartbeats?.watch();
+  if (kind === 'Endpoints' && heartbeats) heartbeats.areEndpointsWatched = true;
 }

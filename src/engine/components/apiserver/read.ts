@@ -1,8 +1,10 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
+import { PROTOBUF } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
+import { noteListOfLeases } from '../../api/shortcuts/readers.ts';
 import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
@@ -85,6 +87,8 @@ export function list(handling: Handling): Result {
   }
   if (info.resource.kind === 'Lease' && allChangesAfter(state, env, info.resource.storage, revision))
     found = found.map((object) => withSkippedRenewal(object, env));
+  if (info.resource.kind === 'Lease' && request.accept !== PROTOBUF && revision === known)
+    noteListOfLeases(env, revision);
   if (info.resource.kind === 'ClusterRole') found = found.map(withDefaultAggregation);
   const { start } = moment;
   if (start !== '') found = found.filter((object) => nameInCollection(object, filter) >= start);

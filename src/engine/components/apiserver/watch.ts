@@ -20,7 +20,7 @@ import { negotiate } from './negotiation.ts';
 import { partialOf, wantsMetadata } from './partial-metadata.ts';
 import type { RequestInfo } from './request-info.ts';
 import { withRootCaHint } from './root-ca-hint.ts';
-import { allChangesAfter } from './shortcuts/skipped-renewals.ts';
+import { allChangesAfter, wouldMissRenewals } from './shortcuts/skipped-renewals.ts';
 import type { ApiServerState, Change, Watcher } from './state.ts';
 import { columnsOf, rowOf } from './tables/table.ts';
 import { filterOf, hasSelector, isWanted, nodeTopic, topicOf, type WatchFilter } from './watch-filter.ts';
@@ -105,7 +105,12 @@ export function openWatch(
   } else if (Number(version) === 0) events = [];
   else {
     const changes = allChangesAfter(state, env, prefix, Number(version));
-    if (changes === undefined) return [send(from, tooOld(state, prefix, version, request.requestId))];
+    // The cluster's own informers ask for skipped renewals themselves.
+    const isIncomplete =
+      resource.kind === 'Lease' &&
+      request.accept !== PROTOBUF &&
+      wouldMissRenewals(state, env, existing(state, resource, filter), Number(version));
+    if (changes === undefined || isIncomplete) return [send(from, tooOld(state, prefix, version, request.requestId))];
     // While a cluster boots, thousands of changes have come since each kubelet's list, and hardly any is for it.
     const { topic } = watcher;
     const [key, node] = topic.startsWith('/') ? [topic] : [undefined, topic.slice(nodeTopic('').length)];

@@ -4,21 +4,19 @@ import type { Container, Pod, Volume } from '../../../model/api/generated/types.
 import { bytes } from '../../../model/api/quantity.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { LEAST_MEMORY_LIMIT } from '../../os/cri/memory-limits.ts';
-import { enforces } from '../../os/node/start-rules.ts';
-import type { Kubelet } from './kubelet.ts';
 import { containersOf, initContainersOf } from './resources.ts';
 
 const PAGE_BYTES = 4096;
 
 /** The memory limit of the pod's cgroup, if that is too small to start in. Source: pkg/kubelet/cm/helpers_linux.go */
-export function tinyMemoryLimitOf({ state }: Kubelet, pod: Pod): number | undefined {
+export function tinyMemoryLimitOf(pod: Pod): number | undefined {
   let limit = bytes(pod.spec.resources?.limits?.memory);
   if (limit === 0) {
     const isLimited = ({ resources }: Container): boolean => bytes(resources?.limits?.memory) > 0;
     if (!containersOf(pod).every(isLimited) || !initContainersOf(pod).every(isLimited)) return undefined;
     limit = requestsOf(pod, 'limits').memoryBytes;
   }
-  return limit < LEAST_MEMORY_LIMIT && enforces(state.config, 'least-memory') ? limit : undefined;
+  return limit < LEAST_MEMORY_LIMIT ? limit : undefined;
 }
 
 export const isInMemory = ({ secret, projected, downwardAPI }: Volume): boolean =>

@@ -12,7 +12,6 @@ import type {
   StartContainer,
   StartContainerResponse,
 } from '../../os/cri/messages.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { nextAttempt, observed } from './copied-pods.ts';
 import { environmentOf, expand } from './env.ts';
 import { hashOf } from './hash.ts';
@@ -119,7 +118,7 @@ function containerConfig(k: Kubelet, worker: PodWorker, container: Container): C
   if (pod.metadata.annotations || k.state.config.images)
     Object.assign(config, descriptionOf(pod, container, k.state.config));
   const onlyProbed = onlyProbedPortsOf(container);
-  if (onlyProbed.length > 0 && enforces(k.state.config, 'declared-ports')) config.onlyProbedPorts = onlyProbed;
+  if (onlyProbed.length > 0) config.onlyProbedPorts = onlyProbed;
   if (stdin) config.stdin = stdinOnce ? 'once' : 'open';
   if (stdin && !container.tty) config.isPipe = true;
   if (seen?.is === 'exiting') config.observedExit = { exitCode: seen.exitCode ?? 0, reason: seen.reason ?? '' };

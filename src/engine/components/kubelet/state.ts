@@ -32,7 +32,6 @@ export type KubeletConfig = Pick<
   | 'boots'
   | 'manyNodes'
   | 'copied'
-  | 'waived'
 > & {
   /** It has read its files, and is told when its static pods change. */
   readonly isAdministered?: true;

@@ -3,7 +3,6 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Delta, EVENT_TAG, namespacedKey, receive, startInformers } from '../../api/client/index.ts';
 import { part } from '../../kernel/parts.ts';
 import type { BaseBody, Body, Message, Step } from '../../kernel/types.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { claimAnswered } from './claims.ts';
 import { checkDisk } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
@@ -81,8 +80,7 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
   if (received) {
     k.out.push(...received.effects);
     // The pods of a copy had their tokens already, while nothing publishes the ConfigMap until it has been restored.
-    const needsRootCa = enforces(state.config, 'root-ca') && !isRestoring(k);
-    if (needsRootCa && (body.type === 'watchEvents' || body.type === 'apiResponse'))
+    if (!isRestoring(k) && (body.type === 'watchEvents' || body.type === 'apiResponse'))
       k.withoutRootCa = body.withoutRootCa;
     for (const delta of received.deltas) observe(k, delta);
     for (const answer of received.answers) answered(k, answer);

@@ -162,7 +162,7 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
   announceUnmodelled(k, worker.pod);
   const config = Object.assign(sandboxConfig(worker, k.state.config), dns);
   const request: Writable<Omit<RunPodSandbox, 'requestId'>> = { type: 'runPodSandbox', config };
-  const memoryLimitBytes = tinyMemoryLimitOf(k, worker.pod);
+  const memoryLimitBytes = tinyMemoryLimitOf(worker.pod);
   if (memoryLimitBytes !== undefined) request.memoryLimitBytes = memoryLimitBytes;
   if (runtimeHandler !== '') request.runtimeHandler = runtimeHandler;
   update(k, worker, { task: { at: 'sandbox' } });

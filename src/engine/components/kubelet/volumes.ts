@@ -48,7 +48,7 @@ export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined 
   const { spec } = worker.pod;
   // A volume that no container uses is skipped. Source: pkg/kubelet/volumemanager/populator
   const isUsed = (name: string): boolean => anyUses(spec.containers, name) || anyUses(spec.initContainers ?? [], name);
-  const tinyLimit = worker.sandbox === null ? tinyMemoryLimitOf(k, worker.pod) : undefined;
+  const tinyLimit = worker.sandbox === null ? tinyMemoryLimitOf(worker.pod) : undefined;
   const isTokenDoubtful = tinyLimit !== undefined || waitsForRootCa(worker);
   for (const volume of spec?.volumes ?? []) {
     const { name } = volume;

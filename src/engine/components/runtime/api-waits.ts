@@ -8,7 +8,6 @@ import { isStrictSubset } from '../../api/ip.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
 import type { EditedRules } from '../../os/network/edited-rules.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { apiNeedsOf } from './api-needs.ts';
 import { componentOf, startComponent } from './component-processes.ts';
@@ -34,7 +33,7 @@ interface Rules {
 
 /** The components of a copied cluster have worked in the real one. */
 const needsOf = ({ config }: ContainerdState, row: Container): ReturnType<typeof apiNeedsOf> =>
-  enforces(config, 'api-access') && !config.copied ? apiNeedsOf(row) : undefined;
+  config.copied ? undefined : apiNeedsOf(row);
 
 export const retryLater = ({ id }: Container): Effect => timer(`api/${id}`, RETRY_MS, { periodic: true });
 

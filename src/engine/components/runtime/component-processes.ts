@@ -1,7 +1,6 @@
 /** Starts and stops the processes of the engine that stand behind the containers of the cluster's components. */
 
 import type { Effect, Env } from '../../kernel/types.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { addOnConfigOf, isAddOn } from './add-ons.ts';
 import { componentProcess, versionOfImage } from './component-config.ts';
 import { setUpConntrack } from './connection-table.ts';
@@ -89,7 +88,7 @@ export function componentOf(state: ContainerdState, row: Container): { component
 
 /** CoreDNS has the rights of its pod's service account. In a copied cluster it only stands in for another server. */
 function otherAccountOf({ config }: ContainerdState, row: Container): { account?: string } {
-  if (row.program.component !== 'coredns' || config.copied || !enforces(config, 'api-access')) return {};
+  if (row.program.component !== 'coredns' || config.copied) return {};
   const name = row.config.mounts.find(({ serviceAccount }) => serviceAccount)?.serviceAccount ?? 'coredns';
   return name === 'coredns' ? {} : { account: `system:serviceaccount:kube-system:${name}` };
 }

@@ -1,8 +1,7 @@
 import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
-import { type GivenImages, readDescription } from '../../os/cri/image-description.ts';
+import { admitsUnknown, type GivenImages, readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
-import { enforces, type Waivers } from '../../os/node/start-rules.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { catalogueImage } from './catalogue.ts';
 import { clusterImage } from './cluster-images.ts';
@@ -59,16 +58,15 @@ function remembered(key: string, find: () => Image): Image {
 const RESERVED_HOST = /\.(example\.(com|net|org)|example|invalid|test)$/i;
 
 /** Why a registry does not have an image, as containerd words it; undefined if it has. */
-export function pullError(reference: ImageReference, machine: Waivers & GivenImages = {}): PullError | undefined {
+export function pullError(reference: ImageReference, machine: GivenImages = {}): PullError | undefined {
   const { domain, tag, digest } = reference;
   if (!canBeRepository(familiarName(reference))) return noRepository(reference);
   const host = domain.replace(/:\d+$/, '');
   if (RESERVED_HOST.test(host))
     return unreachable(reference, 'Unknown', `lookup ${host} on ${NODE_NAME_SERVER}:53: no such host`);
   const image = imageOf(reference);
-  if (machine.knownImagesOnly && !isKnownRepository(image)) return noRepository(reference);
-  const isInvented = enforces(machine, 'real-tags') && seemsInvented(image, tag);
-  if (digest !== '' || (canBeTag(image, tag) && !isInvented)) return undefined;
+  if (!isKnownRepository(image) && !admitsUnknown(machine, canonicalName(reference))) return noRepository(reference);
+  if (digest !== '' || (canBeTag(image, tag) && !seemsInvented(image, tag))) return undefined;
   return notFound(reference);
 }
 
@@ -82,7 +80,7 @@ function noRepository(reference: ImageReference): PullError {
   );
 }
 
-/** Whether only `knownImagesOnly` keeps an image from being pulled. It may well exist in a real registry. */
+/** Whether only `knownImagesOnly` or `namedImages` keeps an image from being pulled. It may well exist in a real registry. */
 export function needsOpenRegistry(text: string): boolean {
   const parsed = parseImageReference(text);
   return parsed.ok && !isKnownRepository(imageNamed(text)) && pullError(parsed.reference) === undefined;

@@ -1,7 +1,6 @@
 /** Containers that are started alike do the same, so a thousand replicas read their image's configuration once. */
 import { agreeIn } from '../../api/share.ts';
 import type { ContainerConfig, Mount } from '../../os/cri/messages.ts';
-import { isLenient } from '../../os/node/start-rules.ts';
 import { HAS_LINKS } from '../../os/shell/disk.ts';
 import { filesOf, isFromImage } from './files.ts';
 import { freeDiskBytes } from './node-files.ts';
@@ -26,8 +25,7 @@ const MAX_OF_IMAGE = 8;
 export function programOf(state: ContainerdState, container: Container): Behaviour | string {
   const { config } = container;
   const isUsualDisk = freeDiskBytes(state) > 0 && !state.files.has(HAS_LINKS);
-  const key = isLenient(state.config) ? `lenient ${config.image}` : config.image;
-  const earlier = known.get(key) ?? [];
+  const earlier = known.get(config.image) ?? [];
   if (isUsualDisk)
     for (const one of earlier)
       if (isStartedAlike(one, config) && isUndisturbed(state, container, one.program)) return one.program;
@@ -51,7 +49,7 @@ export function programOf(state: ContainerdState, container: Container): Behavio
   });
   if (isGeneral && typeof program !== 'string' && isUndisturbed(state, container, program)) {
     if (known.size >= MAX_IMAGES) known.clear();
-    known.set(key, [{ config, variables: [...variables], program }, ...earlier].slice(0, MAX_OF_IMAGE));
+    known.set(config.image, [{ config, variables: [...variables], program }, ...earlier].slice(0, MAX_OF_IMAGE));
   }
   return program;
 }

@@ -83,7 +83,6 @@ export function launchOf(state: ContainerdState, container: Container, files = f
     declaredPorts: statedPortsOf(container.config),
     hasOpenInput: container.config.stdin !== undefined,
     taskMs: isTask || isToolAtTerminal(container, image) ? TASK_MS : undefined,
-    waived: state.config.waived,
     memoryLimit: linux.memoryLimitBytes,
     security,
     chance: () => Number.parseInt(container.id.slice(0, 8), 16) / 2 ** 32,

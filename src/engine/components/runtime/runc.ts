@@ -1,7 +1,6 @@
 /** What runc needs to start a process, and how it says that it could not. Source: runc libcontainer/process_linux.go */
 
 import { LEAST_MEMORY_LIMIT } from '../../os/cri/memory-limits.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { imageFor } from './images.ts';
 import type { Container, ContainerdState } from './state.ts';
 
@@ -15,8 +14,8 @@ export const cannotStart = (why: string): string =>
 
 /** Why runc gives up before it looks for the program. */
 export function refusalOfRunc(state: ContainerdState, row: Container): string | undefined {
-  if (!enforces(state.config, 'runc-checks') || state.config.copied) return undefined;
-  if (isTooSmall(state, row.config.linux.memoryLimitBytes)) return INIT_KILLED;
+  if (state.config.copied) return undefined;
+  if (isTooSmall(row.config.linux.memoryLimitBytes)) return INIT_KILLED;
   const binary = row.config.envs.find(({ value }) => value.includes('\0'));
   if (binary) return `invalid environment variable "${binary.key}": contains nul byte (\\x00)`;
   return missingMountPoint(row);
@@ -41,5 +40,4 @@ function missingMountPoint({ id, config }: Container): string | undefined {
 }
 
 /** Whether runc's own first process does not fit into a memory limit. A limit of 0 is none. */
-export const isTooSmall = ({ config }: ContainerdState, limitBytes = 0): boolean =>
-  limitBytes > 0 && limitBytes < LEAST_MEMORY_LIMIT && enforces(config, 'least-memory');
+export const isTooSmall = (limitBytes = 0): boolean => limitBytes > 0 && limitBytes < LEAST_MEMORY_LIMIT;

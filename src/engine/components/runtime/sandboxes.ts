@@ -12,7 +12,6 @@ import type {
 } from '../../os/cri/messages.ts';
 import { nodeFiles } from '../../os/node/node-files.ts';
 import { parseResolvConf } from '../../os/node/resolv-conf.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { finish, forget } from './containers.ts';
 import { chosenId } from './ids.ts';
 import { removePodFiles } from './node-files.ts';
@@ -40,7 +39,7 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
     ];
   const config = withDns(state, request.config);
   const id = chosenId(env, config);
-  if (isTooSmall(state, request.memoryLimitBytes))
+  if (isTooSmall(request.memoryLimitBytes))
     return [refuse(message.from, requestId, `failed to start sandbox "${id}": ${cannotStart(INIT_KILLED)}`)];
   const sandbox: Sandbox = { id, config, state: 'NOTREADY', createdAt: env.wallNow, ip: '' };
   if (config.hostNetwork) return ready(state, sandbox, '', message.from, requestId);
@@ -78,7 +77,7 @@ function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxCo
 }
 
 function nodeDnsOf(state: ContainerdState): DnsConfig {
-  if (!enforces(state.config, 'node-dns') || !state.files.has(RESOLV_CONF)) return NODE_DNS;
+  if (!state.files.has(RESOLV_CONF)) return NODE_DNS;
   return parseResolvConf(nodeFiles(state, 0).readFile(RESOLV_CONF) ?? '');
 }
 

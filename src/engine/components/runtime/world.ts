@@ -1,6 +1,5 @@
 import { part } from '../../kernel/parts.ts';
 import type { Env } from '../../kernel/types.ts';
-import { enforces } from '../../os/node/start-rules.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { Failure, InputPending } from '../../os/shell/failure.ts';
@@ -101,7 +100,7 @@ export function worldOf(
     isBusybox,
     memoryMax: linux.memoryLimitBytes || undefined,
     user: userOf(container),
-    keepsCarriageReturns: enforces(state.config, 'line-ends'),
+    keepsCarriageReturns: true,
     isUnknownImage: !launch.image.known,
     assume: context.isTyped ? undefined : (assumption) => void assumptions.push(assumption),
     random: () => env.random(),

@@ -20,9 +20,12 @@ const DRAIN_MS = 60;
 
 /** How many shortcuts are at work that a request could end. A watch of Events must also keep them from being deferred later. */
 const shortcutsOf = ({ heartbeats, backlog }: Kernel, { path }: RestRequest): number =>
-  [heartbeats?.isQuiet, !heartbeats?.isWatched, /\/events\b/.test(path) ? !backlog?.isWatched : backlog?.isBusy].filter(
-    Boolean,
-  ).length;
+  [
+    heartbeats?.isQuiet,
+    !heartbeats?.isWatched,
+    !heartbeats?.areEndpointsWatched,
+    /\/events\b/.test(path) ? !backlog?.isWatched : backlog?.isBusy,
+  ].filter(Boolean).length;
 
 /**
  * A read that does not change the run. It is made in a copy of the cluster, where it takes its real path and meets any

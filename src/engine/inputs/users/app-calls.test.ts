@@ -73,7 +73,8 @@ describe('requests that continue along calls', () => {
       failure: { because: 'rejected' },
     });
     expect(ask(cluster, switched('api', 'db', false)).answered).toBe(5);
-    expect(ask(cluster, { followsCalls: undefined })).toMatchObject({ answered: 5 });
+    expect(ask(cluster, { followsCalls: undefined })).toMatchObject({ answered: 0, failed: 5 });
+    expect(ask(cluster, { followsCalls: false })).toMatchObject({ answered: 5 });
     expect(cluster.users()[0]?.calls).toBeUndefined();
   });
 
@@ -113,7 +114,7 @@ spec: {podSelector: {matchLabels: {app: db}}}`;
 
   it('are refused when the switches make no sense', () => {
     const cluster = createCluster({ seed: 1 });
-    expect(() => ask(cluster, JSON.parse('{ "callsFromSpecs": 1 }'))).toThrow('callsFromSpecs: 1 is neither');
+    expect(() => ask(cluster, JSON.parse('{ "followsCalls": 1 }'))).toThrow('followsCalls: 1 is neither');
     expect(() => ask(cluster, { callSwitches: { web: true } })).toThrow('callSwitches: "web"');
   });
 });

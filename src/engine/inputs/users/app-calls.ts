@@ -5,7 +5,7 @@
 
 import { callId } from '../../../model/apps/calls.ts';
 import { onceForEach } from '../../../model/once-for-each.ts';
-import type { CallTally, Failure, OptionalCall } from '../../../model/views/users.ts';
+import { type CallTally, callsForAll, type Failure, type OptionalCall } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { NOWHERE, type Target } from '../../packets/target.ts';
 import { type Plan, planOf, targetOfCall } from './call-plans.ts';
@@ -76,7 +76,7 @@ export function usersWithCalls({ users }: UsersState, served: Request): Users | 
   const { script, target } = served.outer ?? served;
   const isOfCommand = (script?.terminal !== undefined || own?.script !== undefined) && !target.isLoopback;
   if (!isOfCommand || script?.sent?.benchmark) return undefined;
-  return users.find(({ isAsking, spec }) => isAsking && spec.followsCalls && spec.callsForAll);
+  return users.find(({ isAsking, spec }) => isAsking && callsForAll(spec));
 }
 
 function noteOptional(users: Users, { from, calls, optional }: Plan, now: number): void {

@@ -10,7 +10,7 @@ const MAX_USERS = 20;
  * From now on they ask; who has their name already does this instead, and is counted anew. What connection
  * they have they keep.
  */
-export function beginUsers(usersState: UsersState, spec: UsersSpec, now: number, readsPods: boolean): void {
+export function beginUsers(usersState: UsersState, spec: UsersSpec, now: number): void {
   const { name = DEFAULT_NAME } = spec;
   const place = usersState.users.findIndex((one) => one.name === name);
   const before = usersState.users[place];
@@ -20,7 +20,6 @@ export function beginUsers(usersState: UsersState, spec: UsersSpec, now: number,
   if (place < 0 && others >= MAX_USERS) throw new Refusal(`there are ${MAX_USERS} users already`);
   usersState.users.splice(place < 0 ? others : place, place < 0 ? 0 : 1, {
     ...newUsers(usersState, name, spec, now),
-    ...(readsPods && spec.followsCalls && { readsPods }),
     ...(before?.calledServices && { calledServices: before.calledServices }),
     ...(before?.forDisplay &&
       before.spec.to === spec.to && {

@@ -2,13 +2,12 @@
 
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { callId, inferCalls, isCallMade, portOfCall } from '../../../model/apps/calls.ts';
-import { type PastCall, type PodCall, withOpenPortFirst } from '../../../model/apps/needed-calls.ts';
+import { callId } from '../../../model/apps/calls.ts';
+import type { PastCall, PodCall } from '../../../model/apps/needed-calls.ts';
 import type { PodContents } from '../../../model/apps/pod-contents.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
-import { remembered } from '../../../model/objects/remembered.ts';
 import type { Failure, UsersSpec } from '../../../model/views/users.ts';
 import type { Sandbox } from '../../components/runtime/state.ts';
 import { networkOf } from '../../packets/machine-network.ts';
@@ -24,7 +23,7 @@ export interface Plan {
   /** The keys of the Services that it names and does not call, because they are assumed to be optional. */
   readonly optional: readonly string[];
   readonly pod: Pod;
-  readonly contents?: PodContents | undefined;
+  readonly contents: PodContents | undefined;
 }
 
 export interface PlannedCall {
@@ -61,20 +60,18 @@ const plans = new WeakMap<Users, Plans>();
 /** It is worked out again only after a write to the cluster, or to the pod's files. */
 export function planOf(site: Site, { pastCalls }: UsersState, users: Users, podKey: string): Plan | undefined {
   const store = site.store();
-  const basis = [store, store?.revision, users.spec, users.calledServices, pastCalls];
+  const basis = [store, store?.revision, users.spec, pastCalls];
   let known = plans.get(users);
   if (!known?.basis.every((one, index) => one === basis[index])) {
     known = { basis, byPod: new Map() };
     plans.set(users, known);
   }
   const before = known.byPod.get(podKey);
-  if (before && (!users.readsPods || before.contents === contentsOf(site.kernel, before.pod))) return before;
+  if (before && before.contents === contentsOf(site.kernel, before.pod)) return before;
   const pod = objectAt(site, podKey) as Pod | undefined;
   const from = pod && workloadOf(site, pod);
   if (pod === undefined || from === undefined) return undefined;
-  const plan = users.readsPods
-    ? planFromPod(site, users, pod, from, pastCalls?.[from] ?? [])
-    : planFromSpec(site, users, pod, from);
+  const plan = planFromPod(site, users, pod, from, pastCalls?.[from] ?? []);
   known.byPod.set(podKey, plan);
   return plan;
 }
@@ -106,31 +103,6 @@ function planFromPod(site: Site, { spec }: Users, pod: Pod, from: string, made: 
   const optional = all.filter((call) => !call.isNeeded && !isMade(call)).map(({ service }) => service);
   return { from, calls, optional, pod, contents };
 }
-
-/** See `UsersSpec.callsFromSpecs`. Saved runs replay with this, so its results must stay as they are. */
-function planFromSpec(site: Site, users: Users, pod: Pod, from: string): Plan {
-  // A Service that was called before still counts after it is deleted.
-  const serviceAt = (key: string): Service | undefined =>
-    (objectAt(site, key) as Service | undefined) ?? users.calledServices?.[key];
-  const get: ObjectStore['get'] = (kind, namespace, name) =>
-    kind === 'Service' ? serviceAt(keyOf(kind, namespace, name)) : site.get(kind, namespace, name);
-  const calls = callsInSpec({ list: site.list, get }, pod, from).flatMap((call) => {
-    const { service: to, host } = call;
-    const service = serviceAt(to);
-    const port = isCallMade(users.spec, from, call)
-      ? portOfCall(call, withOpenPortFirst(site, pod, call, service))
-      : undefined;
-    if (port === undefined) return [];
-    const sender = keyOf('Pod', pod.metadata.namespace, pod.metadata.name);
-    return { id: callId(from, to), to, service, spec: { from: sender, to: `http://${host}:${port}` } };
-  });
-  return { from, calls, optional: [], pod };
-}
-
-const callsInSpec = remembered((store, pod, owner: string) => {
-  const { kind, namespace, name } = splitKey(owner);
-  return inferCalls(store, pod, store.get(kind, namespace, name));
-});
 
 function objectAt(site: Site, key: string): KubernetesObject | undefined {
   const { kind, namespace, name } = splitKey(key);

@@ -31,18 +31,19 @@ function secondAt(users: Users, now: number): Second {
   return second;
 }
 
-/** Counts what became of a request; with -1 it is taken back. */
+/** Counts what became of a request; with -1 it is taken back. An error page counts as a failure. */
 export function countEnd(users: Users, request: Request, end: RequestEnd, by: 1 | -1 = 1): void {
-  countEndpoint(users, request, end, by);
+  const what = end === 'answered' && isErrorPage(request) ? 'failed' : end;
+  countEndpoint(users, request, what, by);
   if (isRetried(request, end)) return;
   const second = secondOf(users, askedAt(request));
-  users.total[end] += by;
-  if (second) second.all[end] += by;
+  users.total[what] += by;
+  if (second) second.all[what] += by;
 }
 
 /** Counts a request that is over for good, if it has not served its user. */
 export function countUnserved(users: Users, request: Request): void {
-  if (request.end === 'answered' && !isErrorPage(request)) return;
+  if (isServed(request)) return;
   users.forDisplay ??= { points: [], formerIds: [] };
   const counts = users.forDisplay;
   counts.unserved = (counts.unserved ?? 0) + 1;
@@ -53,6 +54,8 @@ export function countUnserved(users: Users, request: Request): void {
 }
 
 export const isErrorPage = ({ end, status }: Request): boolean => end === 'answered' && (status ?? 0) >= 400;
+
+export const isServed = (request: Request): boolean => request.end === 'answered' && !isErrorPage(request);
 
 /** Counts how long an answer took that has come now. */
 export function countWait(users: Users, request: Request, now: number): void {

@@ -6,7 +6,7 @@ import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { OUTSIDE } from '../../packets/wires.ts';
 import { LAPTOP } from '../../setup/machines.ts';
-import { isErrorPage } from './counting.ts';
+import { isServed } from './counting.ts';
 import { placesOf } from './request.ts';
 import type { AppCall, Request, UsersState } from './state.ts';
 import { heldUpOf } from './tallies.ts';
@@ -62,15 +62,13 @@ function followed(usersState: UsersState, site: Site, faults: readonly ActiveFau
 
 export function newestLike(state: UsersState, like: RequestLike): Request | undefined {
   const { over, underWay, users } = state;
-  const isBad = (request: Request): boolean =>
-    request.end !== 'answered' || (like.asUsersSee === true && isErrorPage(request));
   const senders = users.find(({ name }) => name === like.users)?.id;
   const isLike = (request: Request): boolean =>
     request.outer === undefined &&
     request.call === undefined &&
     (like.users === undefined || request.users === senders) &&
     (like.endpoint === undefined || like.endpoint === request.endpoint?.address) &&
-    (like.isBad === undefined || like.isBad === isBad(request));
+    (like.isBad === undefined || like.isBad !== isServed(request));
   // Whoever asks for a certain one does not want to wait until a lost one is given up.
   const lost = like.isBad || like.endpoint ? [...underWay.values()].filter(({ isLost }) => isLost) : [];
   const stalled = like.isBad && like.asUsersSee ? users.flatMap((one) => heldUpOf(one, state).stalled) : [];

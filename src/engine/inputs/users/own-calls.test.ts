@@ -44,7 +44,7 @@ const DB = app('db', { port: 5432 });
 const USERS: UsersSpec = { to: 'Service/default/web', perSecond: 2, followsCalls: true };
 
 function serving(manifests: readonly string[], how: Partial<UsersSpec> = {}): SimulatedCluster {
-  const cluster = createCluster({ seed: 1, workers: 1, lenient: true });
+  const cluster = createCluster({ seed: 1, workers: 1 });
   expect(cluster.apply(manifests.join('')).filter(({ verb }) => verb === 'failed')).toEqual([]);
   cluster.advance(30_000);
   perform(cluster, { act: 'ask', users: { ...USERS, ...how } });
@@ -122,11 +122,6 @@ describe('a call that has worked', () => {
     expect(optionalOf(cluster)).toEqual(['Service/default/db.example.com']);
     expect(servedAfter(cluster, 'kubectl set env deployment/web DB_HOST-')).toBe(100);
     expect(optionalOf(cluster)).toEqual([]);
-  });
-
-  it('is left out after a typo with callsFromSpecs, as in the runs of 1.0', () => {
-    const cluster = serving([DB, app('web', env('DB_HOST', 'db'))], { callsFromSpecs: true });
-    expect(servedAfter(cluster, 'kubectl set env deployment/web DB_HOST=dbb')).toBe(100);
   });
 });
 

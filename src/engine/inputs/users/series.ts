@@ -3,6 +3,7 @@ import type { EndpointSlice } from '../../../model/api/generated/types.ts';
 import { NO_LOAD } from '../../../model/pictures/load.ts';
 import type { Site } from '../../packets/site.ts';
 import { wantedBy } from '../../packets/target.ts';
+import { isServed } from './counting.ts';
 import type { Request, Series, Users, UsersState } from './state.ts';
 
 const SECONDS_KEPT = 600;
@@ -45,7 +46,7 @@ export function countInSeries({ users: all }: UsersState, site: Site, request: R
   const users = all.find(({ id, forDisplay }) => id === request.users || forDisplay?.formerIds.includes(request.users));
   if (users === undefined) return;
   const point = secondOfSeries(users, site);
-  point[request.end === 'answered' ? 'answered' : 'unanswered']++;
+  point[isServed(request) ? 'answered' : 'unanswered']++;
   if (request.end === 'refused') return;
   const ms = site.kernel.now - (request.attempt?.firstAt ?? request.sentAt);
   point.waits++;

@@ -2,6 +2,7 @@
 
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Failure } from '../../../model/views/users.ts';
+import { callsForAll } from '../../../model/views/users.ts';
 import { extended } from '../../api/share.ts';
 import { ANSWER_MS } from '../../components/runtime/work/take.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
@@ -43,7 +44,8 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
   if (upstream === undefined && !isProxy(kernel, machine, request.server, asked.port) && makeCalls(runner, served))
     return;
   const call = failedCallOf(request);
-  if (call?.call && usersWithCalls(runner.usersState, request)?.spec.callsForAll) {
+  const asking = call?.call && usersWithCalls(runner.usersState, request);
+  if (call?.call && asking && callsForAll(asking.spec)) {
     const complaint = complaintAbout(call);
     logComplaint(kernel, machine, request.server, complaint);
     // The server itself would answer with its page, and write that into its access log.

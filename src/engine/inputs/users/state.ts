@@ -72,8 +72,6 @@ export interface Users {
   retries?: number;
   /** The calls that their requests have led to, by id. `recent` says of the latest results whether they were failures. */
   calls?: Record<string, Omit<CallTally, 'lately'> & { readonly recent: readonly boolean[]; readonly lastAt: number }>;
-  /** The calls come from what each pod really has. Absent with `callsFromSpecs`, and in the snapshots of 1.0. */
-  readsPods?: true;
   /** The calls that were left out, by id. */
   optionalCalls?: Record<string, OptionalCall & { readonly lastAt: number }>;
   /** With `callsKeepNames`: what each pod knows, by its address and the name. */

@@ -124,10 +124,10 @@ it('keeps the moment before a change through many commands that only read', () =
   expect(blamedIn(cluster)).toEqual(['orrery/shop:9.9']);
 });
 
-it.each([true, false])('replays users with callsFromSpecs: %s, whenever they began to ask', (callsFromSpecs) => {
+it.each([true, false])('replays users with followsCalls: %s, whenever they began to ask', (followsCalls) => {
   const asking = (name: string): Act => ({
     act: 'ask',
-    users: { name, to: 'Service/default/web', followsCalls: true, callsFromSpecs },
+    users: { name, to: 'Service/default/web', followsCalls },
   });
   const cluster = webAfter(asking('early'), 6, HARMLESS, 1, asking('late'), 1);
   const copies: Replayable[] = [];
@@ -135,8 +135,8 @@ it.each([true, false])('replays users with callsFromSpecs: %s, whenever they beg
   cluster.copyOf = (moment) => copies[copies.push(copyOf(moment)) - 1] as Replayable;
   Array.from(new Replays(cluster, stepsIn(cluster.kernel, cluster.journal.past), 'sample').run({ without: [] }));
   expect(copies[0]?.journal.askingUsers).toMatchObject([
-    { name: 'early', callsFromSpecs },
-    { name: 'late', callsFromSpecs },
+    { name: 'early', followsCalls },
+    { name: 'late', followsCalls },
   ]);
 });
 

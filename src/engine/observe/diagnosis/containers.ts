@@ -9,6 +9,7 @@ import type { Repair } from '../../../model/protocol/diagnosis.ts';
 import type { CauseFacts, FindingFact } from '../../../words/facts.ts';
 import { timeOf } from '../../api/time.ts';
 import { inventedTagOf, needsOpenRegistry } from '../../components/runtime/images.ts';
+import { admitsUnknown } from '../../os/cri/image-description.ts';
 import { LEAST_MEMORY_LIMIT } from '../../os/cri/memory-limits.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { type Cause, titleOf } from './cause.ts';
@@ -45,7 +46,8 @@ export function whyImageIsMissing({ exam, pod, workload }: Patient, image: strin
   const tag = why === 'missing' ? inventedTagOf(image) : undefined;
   if (tag !== undefined) return { subject, fact: { say: 'tag-invented', app: titleOf(subject), image, tag } };
   const node = exam.kernel.machines.get(pod.spec?.nodeName ?? '')?.config as MachineConfig | undefined;
-  const isUnlisted = (why === 'missing' || why === 'denied') && node?.knownImagesOnly && needsOpenRegistry(image);
+  const isUnlisted =
+    (why === 'missing' || why === 'denied') && !admitsUnknown(node ?? {}, image) && needsOpenRegistry(image);
   const fact = { say: 'image-unavailable', app: titleOf(subject), image, why: isUnlisted ? 'unlisted' : why } as const;
   return { subject, fact, details };
 }

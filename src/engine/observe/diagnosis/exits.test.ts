@@ -431,14 +431,6 @@ it.each(Object.entries(LINKS))('names the variable of a Service as the port of %
   expectNamed(mistake),
 );
 
-it('a lenient cluster, as older runs have, still lets Redis ignore such a port', () => {
-  expectNamed({
-    steps: [app('image: redis:7, args: [--port, "tcp://10.0.0.1:80"]')],
-    options: { lenient: true },
-    names: [],
-  });
-});
-
 it('offers a startup probe for a liveness probe that comes too early, which ends the restarts', () => {
   const cluster = clusterWith(PROBES['an early liveness probe'] as Mistake);
   const { repair } = cluster.diagnose()[0] ?? {};

@@ -146,11 +146,6 @@ const QUOTAS: Record<string, Mistake> = {
     steps: [quota('requests.cpu: "2"') + range('type: Container, defaultRequest: { cpu: 50m }'), withInit('')],
     names: [],
   },
-  'no mistake in a lenient cluster, as older runs have': {
-    steps: [quota('requests.cpu: "2"'), withInit('')],
-    options: { lenient: true },
-    names: [],
-  },
   'an init container above the quota': {
     steps: [quota('requests.cpu: "1"'), withInit('resources: { requests: { cpu: "2" } }')],
     names: ['team', 'init container prepare', 'requests.cpu: 2'],

@@ -4,7 +4,7 @@ import { isIdle } from '../../../model/network/service-workloads.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
-import { servedAmong, unservedOf } from '../../../model/traffic/tallies.ts';
+import { unservedOf } from '../../../model/traffic/tallies.ts';
 import type {
   CallTally,
   EndpointTally,
@@ -256,7 +256,7 @@ export class RequestWatch {
     const total = cluster.shownTotal();
     const unsent = withoutSender.length > 0 ? unservedOf(cluster.shownTotal(withoutSender)) : 0;
     const unanswered = unservedOf(total) - unsent;
-    return { at: cluster.now, requests: servedAmong(total) + unanswered, unanswered };
+    return { at: cluster.now, requests: total.answered + unanswered, unanswered };
   }
 
   private changed(since: Sample, now: Sample): BeatFact | undefined {

@@ -1,4 +1,5 @@
 import { isFields } from '../../../model/api/unvalidated.ts';
+import { isImageNamed, shortName } from '../../../model/apps/named-images.ts';
 import type { ClusterOptions } from '../../../model/state/options.ts';
 import { parseYaml } from '../../api/yaml.ts';
 
@@ -71,9 +72,8 @@ export interface GivenImages {
   /** The cluster's options of these names. */
   readonly images?: ClusterOptions['images'];
   readonly knownImagesOnly?: boolean;
+  readonly namedImages?: readonly string[];
 }
-
-const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');
 
 /** What the cluster's options say of an image: false if it does not exist, or its description as JSON. */
 export function givenImage({ images }: GivenImages, image: string): false | string | undefined {
@@ -180,3 +180,7 @@ export function readDescription(source: string): NamedDescription | string {
     problem ?? (isFields(value) && 'image' in value ? (value as unknown as NamedDescription) : 'image: is required')
   );
 }
+
+/** Whether the cluster's options let an image exist that Orrery does not know and nobody has described. */
+export const admitsUnknown = ({ knownImagesOnly, namedImages }: GivenImages, image: string): boolean =>
+  !knownImagesOnly && (namedImages === undefined || isImageNamed(namedImages, image));

@@ -3,10 +3,9 @@ import type { MachineRole } from '../../../model/cluster.ts';
 import type { CopiedNode } from '../../../model/state/options.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { GivenImages } from '../cri/image-description.ts';
-import type { Waivers } from './start-rules.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */
-export interface MachineConfig extends Waivers, GivenImages {
+export interface MachineConfig extends GivenImages {
   readonly name: string;
   readonly role: MachineRole;
   readonly internalIP: string;
@@ -53,8 +52,6 @@ export interface MachineConfig extends Waivers, GivenImages {
   readonly publishedPorts?: Readonly<Record<number, number>>;
   /** minikube has made it, with this network plugin. */
   readonly minikubeNetwork?: string;
-  /** Only the laptop has it: see `ClusterOptions.formerMinikube`. */
-  readonly formerMinikube?: true;
   /** It is the copy of a real node, whose files the model does not know. */
   readonly copied?: CopiedNode;
   /** How often it has been started, this time included. */

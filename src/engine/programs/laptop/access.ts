@@ -82,7 +82,6 @@ function accessOfQuery(query: MachineQuery): Access | undefined {
   switch (query.kind) {
     case 'find':
     case 'apiServer':
-    case 'enforces':
       return undefined;
     case 'network':
       return accessOfQuestion(query.question);

@@ -15,8 +15,6 @@ export interface TerminalWorld extends ShellWorld {
   readonly size: TerminalSize;
   /** A terminal shows what the shell prints; no other program collects it. */
   readonly isShown: boolean;
-  /** See `ClusterOptions.formerMinikube`. */
-  readonly hasFormerMinikube: () => boolean;
   /** Whether the cluster has minikube's default network plugin. */
   readonly hasBridge: () => boolean;
   /** What has been written to the laptop's disk. */

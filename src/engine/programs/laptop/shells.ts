@@ -227,7 +227,6 @@ function worldOf(step: LaptopStep, id: string, events: CommandEvent[]): Terminal
     slicesPerPause: 8,
     user: host === undefined ? USER : ROOT,
     has,
-    hasFormerMinikube: () => (env.machineAt?.(env.host)?.config as MachineConfig | undefined)?.formerMinikube === true,
     hasBridge: () => env.machineConfigs?.().some((one) => (one as MachineConfig).minikubeNetwork === 'bridge') === true,
     usedBytes: () => usedBytes(laptop.files),
     ...(host === undefined && { ...laptopNetwork(laptop, env), ...laptopProcesses(step, id) }),

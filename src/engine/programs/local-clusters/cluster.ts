@@ -3,7 +3,6 @@ import { isReady } from '../../../model/api/conditions.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { releaseOf, VERSIONS } from '../../../model/versions/releases.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
-import type { StartRule } from '../../os/node/start-rules.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { HOME } from '../laptop/files.ts';
 import { askMachine, next, type Run, recall, remember, request } from '../laptop/program.ts';
@@ -35,10 +34,6 @@ export const contextOf = ({ tool, name }: LocalCluster): string => (tool === 'mi
 
 export function* machines(io: Io, power?: boolean): Run<readonly MachineSummary[]> {
   return (yield* askMachine(io.world.wallNow, { kind: 'machines', ...(power !== undefined && { power }) })) ?? [];
-}
-
-export function* isEnforced(io: Io, rule: StartRule): Run<boolean> {
-  return (yield* askMachine(io.world.wallNow, { kind: 'enforces', rule })) !== false;
 }
 
 /** Puts a cluster, or none, in the place of the present one, and writes its kubeconfig. Returns its release. */

@@ -144,12 +144,3 @@ function networkingOf(networking: Fields): ClusterOptions {
     ...(disableDefaultCNI ? { networkPlugin: false } : {}),
   };
 }
-
-/** Without the rule `optional-addons`, kind installs its network plugin and kube-proxy whatever its configuration says. */
-export function withAllAddons(config: KindConfig): KindConfig {
-  const { networkPlugin, kubeProxy, ...options } = config.plan.options;
-  const ignored = [...config.ignored];
-  if (networkPlugin === false) ignored.push('disableDefaultCNI');
-  if (kubeProxy === false) ignored.push('kubeProxyMode none');
-  return { ...config, plan: { ...config.plan, options }, ignored };
-}

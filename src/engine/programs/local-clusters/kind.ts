@@ -17,7 +17,6 @@ import {
   contextOf,
   currentCluster,
   DEFAULT_ACCOUNT,
-  isEnforced,
   machines,
   noteOtherRelease,
   replaceCluster,
@@ -25,7 +24,7 @@ import {
   waitForNodes,
   writeKubeconfig,
 } from './cluster.ts';
-import { type KindConfig, readKindConfig, withAllAddons } from './kind-config.ts';
+import { type KindConfig, readKindConfig } from './kind-config.ts';
 import { applyExtras } from './kind-extras.ts';
 
 const USAGE = `Usage:
@@ -116,8 +115,6 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
     if (!(error instanceof OptionsError || error instanceof StartError)) throw error;
     return fail(io, FAILED + error.message);
   }
-  const { networkPlugin = true, kubeProxy = true } = config.plan.options;
-  if (!(networkPlugin && kubeProxy) && !(yield* isEnforced(io, 'optional-addons'))) config = withAllAddons(config);
   const { name, plan, extras, images, ignored } = config;
   const old = yield* currentCluster();
   if (old?.tool === 'kind' && old.name === name)

@@ -5,12 +5,12 @@ import { type KubernetesVersion, nearestVersion } from '../../../model/versions/
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
-import { enforces, type StartRule } from '../../os/node/start-rules.ts';
 import { forgetEntry } from '../../packets/entry.ts';
 import { forgetNetworks } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { startKubeadm } from '../../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../../setup/machines.ts';
+import { givenImagesOf } from '../../setup/options.ts';
 import type { KubectlState } from '../api-client/state.ts';
 import type { Answerers } from '../node-tools/index.ts';
 import { asMinikubeNode, minikubeObjects, type Network } from './minikube-cluster.ts';
@@ -31,7 +31,6 @@ declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists the machines, after switching them on or off if `power` is given. */
     readonly machines: { readonly asked: { readonly power?: boolean }; readonly result: readonly MachineSummary[] };
-    readonly enforces: { readonly asked: { readonly rule: StartRule }; readonly result: boolean };
     /** Without a plan there is no cluster afterwards. The result is the plan's version, or else the laptop's. */
     readonly replaceCluster: { readonly asked: { readonly plan?: ClusterPlan }; readonly result: KubernetesVersion };
   }
@@ -50,7 +49,6 @@ export const ANSWERS: Answerers = {
       if (power !== undefined) kernel[power ? 'powerOn' : 'powerOff'](name);
       return { name, role, internalIP, kubeletVersion, isOn: machine.powered };
     }),
-  enforces: ({ rule }, { site }) => enforces(laptopIn(site.kernel), rule),
   replaceCluster: ({ plan }, { site }) => {
     const { kernel } = site;
     const news = { type: 'machineNews', isNewData: true, replaced: hasWork(site) ? 'work' : 'nothing' } as const;
@@ -58,8 +56,7 @@ export const ANSWERS: Answerers = {
     kernel.post(KUBECTL, `machine@${LAPTOP}`, news, kernel.now, kernel.current, false);
     const laptop = laptopIn(kernel);
     const version = plan?.options.version ?? nearestVersion(laptop.version);
-    const { waived, images, knownImagesOnly } = laptop;
-    const kept = { version, lenient: waived && true, images, knownImagesOnly };
+    const kept = { version, ...givenImagesOf(laptop) };
     if (plan) addMachines(kernel, { ...plan, options: { ...plan.options, ...kept } });
     return version;
   },

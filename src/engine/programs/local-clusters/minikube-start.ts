@@ -3,8 +3,6 @@
 import { isReady } from '../../../model/api/conditions.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { VERSIONS } from '../../../model/versions/releases.ts';
-import { standardClass } from '../../api/local-path-addon.ts';
-import { LOCAL_PATH, MINIKUBE_HOST_PATH } from '../../api/volumes.ts';
 import { modelledMinorOf } from '../../os/node/patch-releases.ts';
 import { warn } from '../../os/shell/assumptions.ts';
 import { formatDate } from '../../os/shell/date.ts';
@@ -12,7 +10,7 @@ import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import type { Usage } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
-import { askMachine, type Run as Calls, request, type TerminalWorld } from '../laptop/program.ts';
+import { askMachine, type Run as Calls, type TerminalWorld } from '../laptop/program.ts';
 import { fail } from '../node-tools/tool.ts';
 import {
   DEFAULT_ACCOUNT,
@@ -55,7 +53,8 @@ export function* start(
   if (!Number.isInteger(count) || count < 1 || count > MOST_NODES)
     return fail(io, `❌  Exiting due to MK_USAGE: --nodes has to be a number from 1 to ${MOST_NODES}`, 14);
   warnOfOptions(io, options, existing !== undefined);
-  const isLikeKind = existing ? !existing.minikube : io.world.hasFormerMinikube();
+  // A stored cluster of Orrery 1.0 has kind's add-ons and kubeconfig.
+  const isLikeKind = existing !== undefined && !existing.minikube;
   const minikube = !isLikeKind && { minikube: accessOf(options, io.world.wallNow, existing?.minikube) };
   const cluster: LocalCluster = { tool: 'minikube', name, ...existing, ...minikube };
   const wanted = wantedRelease(options.value('kubernetes-version'));
@@ -79,7 +78,7 @@ export function* start(
   print(io, ['🔗  Configuring CNI (Container Networking Interface) ...', '🔎  Verifying Kubernetes components...']);
   if (!isUp || !(yield* waitForNodes(io, nodes.length, true)))
     return fail(io, '❌  Exiting due to GUEST_START: the nodes did not become ready', 80);
-  if (!existing) yield* isLikeKind ? replaceStandardClass(io) : copyCaKey(io, name);
+  if (!existing) yield* copyCaKey(io, name);
   const enabled = isLikeKind || !existing ? [...DEFAULT_ADDONS] : [...(existing.addons ?? [])];
   if (!isLikeKind) {
     for (const addon of DEFAULT_ADDONS) if (enabled.includes(addon)) yield* setAddon(io, addon, true, name);
@@ -104,15 +103,6 @@ function wantedRelease(text: string | undefined): string | undefined {
   return text === 'stable' ? undefined : text?.replace(/^(?=\d)/, 'v');
 }
 
-/** For the option `formerMinikube`: kind's provisioner serves a class that binds at once. */
-function* replaceStandardClass(io: Io): Calls<void> {
-  const path = '/apis/storage.k8s.io/v1/storageclasses';
-  yield* waitFor(io, `${path}/standard`);
-  yield* request({ method: 'DELETE', path: `${path}/standard` });
-  const body = { ...standardClass(LOCAL_PATH), provisioner: MINIKUBE_HOST_PATH, volumeBindingMode: 'Immediate' };
-  yield* request({ method: 'POST', path, body });
-}
-
 function networkOf(io: Io, options: Options, count: number): Network {
   const wanted = options.value('cni') ?? 'auto';
   const usual = count > 1 ? 'kindnet' : 'bridge';
@@ -127,8 +117,6 @@ function planOf(io: Io<TerminalWorld>, options: Options, name: string, count: nu
   const wanted = wantedRelease(options.value('kubernetes-version'));
   const minor = wanted && modelledMinorOf(wanted);
   const version = minor && { version: minor };
-  if (io.world.hasFormerMinikube())
-    return { options: { machines: nodesOf(name, count, {}), ...version }, publishedPorts: {} };
   const machines = nodesOf(name, count, versionLabels(io.world.wallNow));
   const minikubeNetwork = networkOf(io, options, count);
   return { options: { machines, serviceSubnet: SERVICE_SUBNET, ...version }, publishedPorts: {}, minikubeNetwork };

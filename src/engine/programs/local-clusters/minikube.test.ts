@@ -115,10 +115,3 @@ describe('a cluster of minikube', () => {
     expect(run(`${POLICY} -n default`)).not.toContain('orrery');
   });
 });
-
-it("has kind's add-ons in a run of an earlier release", () => {
-  const { run } = typist({ formerMinikube: true });
-  run(`minikube start; ${claim('data')}; sleep 15`);
-  expect(run(PODS)).toMatch(/kindnet.*local-path-provisioner/s);
-  expect(run(phaseOf('data'))).toBe('Bound');
-});

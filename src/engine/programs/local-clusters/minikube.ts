@@ -81,7 +81,7 @@ export function* minikube(argv: readonly string[], io: Io<TerminalWorld>): Run {
   }
   if (!first?.isOn)
     return fail(io, `🤷  The control-plane node ${first?.name} host is not running: state=Stopped\n${hint}`, 83);
-  if (found.tool === undefined && !io.world.hasFormerMinikube() && !(yield* recall(TOLD))) {
+  if (found.tool === undefined && !(yield* recall(TOLD))) {
     yield* remember(TOLD, true);
     warn(io, 'a cluster of minikube without minikube start', 'this one has the nodes, storage and kubeconfig of kind');
   }

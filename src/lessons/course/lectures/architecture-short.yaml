@@ -6,7 +6,7 @@ tagline: Who does what, and what happens when it stops?
 description: The short lecture stays with one picture. Each of the eight components is seen at work, and most are switched off. The notes of every slide have a question to try live.
 minutes: 45
 independentStops: true
-cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 2, zones: [zone-a] }
+cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 2, zones: [zone-a], knownImagesOnly: false }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -5,7 +5,7 @@ description: A web shop runs on a small cluster. We meet each component at work,
 minutes: 90
 revision: 4
 independentStops: true
-cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a] }
+cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a], knownImagesOnly: false }
 files:
   shop.yaml: |
     apiVersion: apps/v1

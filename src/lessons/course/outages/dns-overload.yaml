@@ -1,11 +1,12 @@
 lesson: 2
-revision: 3
+revision: 4
 title: A rush takes down DNS
 tagline: After Zalando, 2019
 description: Every call of the shop looks up a name, and every look-up is eight queries. CoreDNS runs out of memory, again and again.
 minutes: 4
 parts: [dns]
-cluster: { version: '1.36', workers: 2, knownImagesOnly: true }
+# The shop's page /stock makes the call itself, and an assumed call beside it would double the queries.
+cluster: { version: '1.36', workers: 2, knownImagesOnly: true, followsCalls: false }
 files:
   setup.yaml: |
     apiVersion: v1

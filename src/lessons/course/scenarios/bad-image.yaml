@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: A rolling update to an image that does not exist
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A rolling update to an image that does not exist
     prepare:

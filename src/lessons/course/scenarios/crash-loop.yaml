@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: A container that keeps failing
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A container that keeps failing
     do:

@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: A Deployment and its Service
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A Deployment and its Service
     do:

@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: A kubelet stops, its containers do not
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A kubelet stops, its containers do not
     prepare:

@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: From three replicas to six
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: From three replicas to six
     prepare:

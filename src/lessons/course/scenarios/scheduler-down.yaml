@@ -1,7 +1,7 @@
 lesson: 2
 revision: 2
 title: A Deployment while the scheduler is down
-cluster: { version: '1.36' }
+cluster: { version: '1.36', knownImagesOnly: false }
 stops:
   - name: A Deployment while the scheduler is down
     do:

@@ -10,6 +10,7 @@ it('names the keys that etcd really has', () => {
   cluster.apply(manifestsOf({ name: 'web', replicas: 3 }));
   cluster.advance(10_000);
   const keys = state.kinds().flatMap((kind) => state.keysOfKind(kind));
-  for (const object of objectsOf(state, keys))
-    expect(`/registry/${etcdKeyOf(state, object)}`).toBe(storageKeyOf(object));
+  const objects = objectsOf(state, keys);
+  expect(objects.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Node', 'Service', 'Deployment', 'Pod']));
+  for (const object of objects) expect(`/registry/${etcdKeyOf(state, object)}`).toBe(storageKeyOf(object));
 });

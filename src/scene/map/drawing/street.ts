@@ -1,7 +1,7 @@
 /** The users as customers in front of a shop, whose window shows what the app really answers. */
 
 import { mainUsers } from '../../../model/traffic/requests.ts';
-import { isFailingNow, servedAmong, unservedOf } from '../../../model/traffic/tallies.ts';
+import { isFailingNow, unservedOf } from '../../../model/traffic/tallies.ts';
 import { BAD, GOOD } from '../../kit/colours.ts';
 import { bottom, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { customers } from '../../kit/sheet/customers.ts';
@@ -84,7 +84,7 @@ function arranged(area: Rect, middle: number): Arrangement {
 function addVoice(sheet: Sheet, heads: Point, { percent, pleased, isOutdated }: Shopfront): void {
   const users = mainUsers(sheet.state.users);
   if (users === undefined) return;
-  const hasWaited = users.seconds.slice(-9, -3).some((second) => servedAmong(second) === 0 && unservedOf(second) > 0);
+  const hasWaited = users.seconds.slice(-9, -3).some((second) => second.answered === 0 && unservedOf(second) > 0);
   const isRelieved = pleased === 100 && !isOutdated && hasWaited && !isFailingNow(users);
   const complains = pleased < percent || (percent < 100 && isFailingNow(users));
   if (!isRelieved && !complains) return;

@@ -264,10 +264,7 @@ class Person {
       this.#story,
     ).toHaveLength(1);
     const recorded = inputs.slice(-sent.length).map((one) => one.input as Act);
-    // A saved run also says that the calls come from the pods.
-    const asSaved = (act: Act): Act =>
-      act.act === 'ask' && act.users.followsCalls ? { ...act, users: { ...act.users, callsFromSpecs: false } } : act;
-    expect(recorded, this.#story).toEqual(sent.map(({ act }) => asSaved(act)));
+    expect(recorded, this.#story).toEqual(sent.map(({ act }) => act));
     if (!wasInPast) expect(inputs, this.#story).toHaveLength(before + sent.length);
     const line = commandLineOfAll(recorded);
     if (offered !== undefined) expect(offered, this.#story).toBe(line);

@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
-import { servedAmong, unansweredOf, unservedOf } from '../../../model/traffic/tallies.ts';
-import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
+import { unansweredOf, unservedOf } from '../../../model/traffic/tallies.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
@@ -121,7 +121,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
               ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
               ...(from && { from }),
               ...client,
-              ...(users?.spec.followsCalls && WITH_CALLS),
+              ...(users?.spec.followsCalls !== undefined && { followsCalls: users.spec.followsCalls }),
               ...(users?.spec.callSwitches && { callSwitches: users.spec.callSwitches }),
             })
           }
@@ -145,15 +145,15 @@ async function follow(session: Session, users: string, isBad: boolean): Promise<
 }
 
 /** Without those that are still on their way. */
-const endedOf = (tally: Tally): number => servedAmong(tally) + unservedOf(tally);
+const endedOf = (tally: Tally): number => tally.answered + unservedOf(tally);
 
 function Counts({ users: { name, total, retries, latency, endpoints, nodes = {} } }: { readonly users: UsersView }) {
   const session = useSession();
-  const others = TEXT.others(total.lost + (total.stalled ?? 0), total.refused, total.failed + (total.errorPages ?? 0));
+  const others = TEXT.others(total.lost + (total.stalled ?? 0), total.refused, total.failed);
   return (
     <Section title={TEXT.total}>
       <div className={styles.asking}>
-        <Button small disabled={servedAmong(total) === 0} onClick={() => void follow(session, name, false)}>
+        <Button small disabled={total.answered === 0} onClick={() => void follow(session, name, false)}>
           {TEXT.followGood}
         </Button>
         <Button small disabled={others === ''} onClick={() => void follow(session, name, true)}>
@@ -162,7 +162,7 @@ function Counts({ users: { name, total, retries, latency, endpoints, nodes = {} 
       </div>
       <Facts
         rows={[
-          [TEXT.requests, TEXT.answered(servedAmong(total), endedOf(total))],
+          [TEXT.requests, TEXT.answered(total.answered, endedOf(total))],
           others !== '' && ['', others],
           retries !== undefined && [PANEL.retries, retries],
           latency && [TEXT.latency, TEXT.latencyText(latency.p50, latency.p99)],

@@ -44,7 +44,7 @@ export function connecting(state: ClusterState, from: string, to: string): Chang
   const address = caller ? undefined : addressLeadingTo(state, servicesOf(state, called).map(keyIn));
   if (address !== undefined) {
     const { to: url, host } = address;
-    const users = { to: url, ...(host !== '' && { host }), via: ANY_NODE, perSecond: PER_SECOND, ...WITH_CALLS };
+    const users = { to: url, ...(host !== '' && { host }), via: ANY_NODE, perSecond: PER_SECOND };
     return { acts: [{ act: 'ask', users }] };
   }
   const way = wayTo(state, called, caller ? 'ClusterIP' : 'NodePort');
@@ -66,7 +66,7 @@ export function asking(target: Service, perSecond = PER_SECOND): Act {
   const from = isPublished(target) ? {} : { from: ANY_NODE };
   return {
     act: 'ask',
-    users: { to: keyIn(target), ...from, via: ANY_NODE, perSecond, ...WITH_CALLS, waits: true },
+    users: { to: keyIn(target), ...from, via: ANY_NODE, perSecond, waits: true },
   };
 }
 

@@ -4,8 +4,8 @@ import { type Lesson, shownAt, viewAt } from '../../../lessons/format/lesson.ts'
 import { translated } from '../../../lessons/format/overlay.ts';
 import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
-import { hashOf } from '../../../lessons/format/variation.ts';
 import { StopError } from '../../../lessons/walk/lesson-steps.ts';
+import { hashOf } from '../../../model/text/hash.ts';
 import { onWall } from '../guide/on-wall.ts';
 import { drawSheets, type HandoutPage } from '../handout/sheets.ts';
 import { type Objection, objectionsOf, useReview } from '../player/use-review.ts';

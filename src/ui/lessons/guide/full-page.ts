@@ -6,7 +6,7 @@ import { toPayload } from '../../../runs/file/payload.ts';
 import { copyText, saveFile } from '../../kit/files.ts';
 import { isLocalAddress } from '../../kit/local-address.ts';
 import { startOptions } from '../../kit/start.ts';
-import { leaveForFreePlay } from '../../session/follow-calls.ts';
+import { closeLesson } from '../../session/guide.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
@@ -73,7 +73,7 @@ export async function copyLessonLink(session: Session): Promise<void> {
 
 /** Back to free play, in the lesson's cluster. */
 export function leaveLesson(session: Session): void {
-  leaveForFreePlay(session);
+  closeLesson(session);
   const address = new URL(location.href);
   address.searchParams.delete('lesson');
   history.replaceState(null, '', address.pathname + address.search);

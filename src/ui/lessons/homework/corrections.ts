@@ -1,9 +1,9 @@
 /** Keeps the teacher's own marks and comments in the browser, so that they come back with the same hand-in. */
 
 import type { HandIn } from '../../../lessons/format/homework.ts';
-import { hashOf } from '../../../lessons/format/variation.ts';
 import type { Corrections } from '../../../lessons/homework/gradebook.ts';
 import { isFields } from '../../../model/api/unvalidated.ts';
+import { hashOf } from '../../../model/text/hash.ts';
 import { readJson } from '../../../model/text/read-json.ts';
 import type { Backup } from '../../kit/backup/backup.ts';
 import { store, stored, storedKeys } from '../../kit/stored.ts';

@@ -2,6 +2,7 @@
 
 import { expectedByEarlyEngine } from '../../../client/early-engine.ts';
 import type { Entry } from '../../../lessons/format/calls.ts';
+import { clusterOf } from '../../../lessons/format/cluster.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { variablesOf } from '../../../lessons/format/variation.ts';
 import { stopDataOf } from '../../../lessons/walk/visits.ts';
@@ -23,14 +24,14 @@ let nextSeed = expectedByEarlyEngine()?.options?.seed ?? newSeed();
 
 /** The options for an attempt that begins now. */
 export function takeOptions(lesson: Lesson, seed: number | undefined): ClusterOptions {
-  const options = optionsOfLesson(lesson, nextSeed, seed);
+  const options = optionsOfLesson({ ...lesson, cluster: clusterOf(lesson) }, nextSeed, seed);
   nextSeed = newSeed();
   return options;
 }
 
 /** Replaces the cluster with that of a lesson that will probably be opened next, and prepares its first stop. */
 export function prepareLesson(session: Session, lesson: Lesson, seed?: number): void {
-  const options = optionsOfLesson(lesson, nextSeed, seed);
+  const options = optionsOfLesson({ ...lesson, cluster: clusterOf(lesson) }, nextSeed, seed);
   const variables = lesson.vary && variablesOf(lesson, options.seed);
   const run = Math.max(session.mirror.run, 0) + 1;
   createCluster(session, options, { playing: false, speed: 'story' });

@@ -10,10 +10,10 @@ import { lessonAt, lessonPaths } from '../../../../scripts/texts/lesson-files.ts
 import type { LineListeners } from '../../../client/engine-connection.ts';
 import { SEED, sampleInCi } from '../../../engine/testing/effort.ts';
 import { isWorkedOn } from '../../../lessons/format/homework.ts';
-import { hashOf } from '../../../lessons/format/variation.ts';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { ToWorker } from '../../../model/channel/messages.ts';
 import type { Step } from '../../../model/steps/steps.ts';
+import { hashOf } from '../../../model/text/hash.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { openEngine } from '../../../worker/open.ts';
 import { sentencesOn } from './contradictions.ts';

@@ -76,8 +76,7 @@ function checked({ options, inputs, choices }: RunActs): LedRun {
     JSON.stringify({
       format: 'orrery-run',
       version: 2,
-      statesLeniency: true,
-      statesMinikube: true,
+      release: 2,
       options,
       inputs,
       until,

@@ -6,7 +6,6 @@ import { storageKeyOf } from '../../../api/kinds/index.ts';
 import type { Usage } from '../../../api/kinds/kind.ts';
 import { quotaConcerns, quotaUsage } from '../../../api/kinds/quota.ts';
 import { forbidden } from '../../../api/status.ts';
-import { isLenient } from '../../../os/node/start-rules.ts';
 import type { Compare, Operation } from '../../etcd/messages.ts';
 import { enter, noteChange } from '../record.ts';
 import { asStored, current, type Handling, isDryRun, unchanged } from '../server.ts';
@@ -49,7 +48,7 @@ export function chargeQuota(
     const { hard = {}, used } = quota.status ?? {};
     const limited = Object.keys(quota.spec?.hard ?? {}).filter((name) => added[name] !== undefined);
     if (object.kind === 'Pod' && !info.resource.custom && old === undefined)
-      collectMissing(containersToCheck(handling, object as Pod), quota, missing);
+      collectMissing(containersToCheck(object as Pod), quota, missing);
     if (missing.length > 0) {
       const detail = `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`;
       return { status: forbidden(info.resource, object.metadata.name, detail) };
@@ -103,8 +102,7 @@ function isMore(amount: string | undefined): boolean {
 const COMPUTE = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
 
 /** None, if the pod states its resources as a whole. Source: pkg/quota/v1/evaluator/core/pods.go (Constraints) */
-function containersToCheck({ env }: Handling, pod: Pod): readonly Container[] {
-  if (isLenient(env.machineAt?.(env.host)?.config ?? {})) return pod.spec.containers;
+function containersToCheck(pod: Pod): readonly Container[] {
   const { requests, limits } = pod.spec.resources ?? {};
   return Object.keys({ ...requests, ...limits }).length > 0 ? [] : containersOf(pod);
 }

@@ -18,9 +18,11 @@ export function endShortcuts(handling: Handling): Effect[] | undefined {
   // Before time 0, only kubeadm acts.
   if (env.heartbeats === undefined || env.now < 0) return undefined;
   // The informers of the model's own add-ons are told from real clients by their encoding.
-  if (request.accept !== PROTOBUF && !COMPONENT.test(user.name)) {
-    if (info.verb === 'watch') noteWatch(env, info.resource.kind);
-    else if (!isOwnLease(handling)) noteRead(env, info.resource.kind);
+  const isOfInformer = request.accept === PROTOBUF;
+  // Components watch only through informers, so any other watch is a user's, under whatever name.
+  if (!isOfInformer && info.verb === 'watch') noteWatch(env, info.resource.kind);
+  else if (!isOfInformer && (!COMPONENT.test(user.name) || (info.verb === 'list' && info.resource.kind === 'Lease'))) {
+    if (!isOwnLease(handling)) noteRead(env, info.resource.kind);
     if (request.method !== 'GET') noteWrite(handling);
   }
   return attempt === 0 ? writeDeferredEvents(handling) : undefined;

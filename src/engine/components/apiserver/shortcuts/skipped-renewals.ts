@@ -1,4 +1,5 @@
 /** The history of Leases lacks the renewals that a quiet cluster has skipped, so no watch may begin before one. */
+import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { kinds } from '../../../api/kinds/index.ts';
 import { leaseHeartbeat } from '../../../api/shortcuts/skipped-renewals.ts';
 import type { Env } from '../../../kernel/types.ts';
@@ -25,4 +26,27 @@ export function allChangesAfter(
   const own = changesAfter(state, prefix, revision - 1)?.[0];
   const isRecent = own?.revision === revision && isBeforeSkip(own) && !outdated.some(({ key }) => key === own.key);
   return isRecent ? changes.filter((change) => !isBeforeSkip(change)) : undefined;
+}
+
+/**
+ * Whether one of these Leases may have skipped a renewal since a client got this revision. Any kind of object hands
+ * revisions out, and one can last for minutes in a quiet cluster. It is safe if it was written after the skip, or if a
+ * read has shown the skipped renewal under it.
+ */
+export function wouldMissRenewals(
+  state: ApiServerState,
+  { heartbeats }: Env,
+  leases: readonly KubernetesObject[],
+  revision: number,
+): boolean {
+  if (heartbeats === undefined || revision >= (heartbeats.shown?.listedAt ?? Number.POSITIVE_INFINITY)) return false;
+  const latest = [...state.caches.values()].flatMap(
+    ({ changes }) => changes.findLast((change) => change.revision <= revision) ?? [],
+  );
+  const writtenAt = Math.max(...latest.map(({ at }) => at));
+  const read = heartbeats.shown && latest.find((change) => change.revision === revision)?.object.metadata;
+  return leases.some(({ metadata: { namespace, name, uid, resourceVersion } }) => {
+    const isRead = heartbeats.shown !== undefined && (uid === read?.uid || Number(resourceVersion) === revision);
+    return !isRead && heartbeats.skippedAt(leaseHeartbeat(namespace, name)) > writtenAt;
+  });
 }

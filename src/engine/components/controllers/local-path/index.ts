@@ -72,7 +72,7 @@ function making(key: string, context: ControllerContext): Task | Outcome {
   return refusal ? failOrder(order, refusal, context) : { order, since: context.now };
 }
 
-/** With the option `formerMinikube` it does the work of minikube's provisioner, and makes every folder on the first node. */
+/** A minikube cluster in a snapshot of Orrery 1.0 has no provisioner of its own. Its folders are all on the first node. */
 function minikubeOrder(key: string, context: ControllerContext): Order | Outcome | undefined {
   if (claimsIn(context).get(key)?.metadata.annotations?.[STORAGE_PROVISIONER] !== MINIKUBE_HOST_PATH) return undefined;
   const nodes = [...context.store<Node>('nodes').values()];

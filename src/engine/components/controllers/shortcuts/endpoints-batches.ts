@@ -15,8 +15,10 @@ export interface Batch {
 const PAUSE_MS = 2_000;
 const LONGEST_MS = 30_000;
 
-/** Whether a Service that selects by this label collects changes. */
+/** Whether a Service that selects by this label collects changes. None does once somebody watches Endpoints. */
 export const isBatched = (context: ControllerContext, label: string): boolean =>
-  takesShortcuts(context) && context.store('pods').keysBy('label', label).size > LARGE.podsOfService;
+  takesShortcuts(context) &&
+  !context.shortcuts?.heartbeats?.areEndpointsWatched &&
+  context.store('pods').keysBy('label', label).size > LARGE.podsOfService;
 
 export const dueAt = ({ firstAt, lastAt }: Batch): number => Math.min(lastAt + PAUSE_MS, firstAt + LONGEST_MS);

@@ -1,6 +1,5 @@
 import type { Route } from '../../../os/cri/image-description.ts';
 import type { ContainerConfig } from '../../../os/cri/messages.ts';
-import type { Waivers } from '../../../os/node/start-rules.ts';
 import { SUCCEEDS } from '../../../os/shell/assumptions.ts';
 import type { Stat } from '../../../os/shell/file-system.ts';
 import type { Assumption } from '../../../os/shell/world.ts';
@@ -71,7 +70,7 @@ export interface Behaviour {
 }
 
 /** All that decides what a program does. */
-export interface Launch extends Waivers {
+export interface Launch {
   readonly image: Image;
   readonly argv: readonly string[];
   readonly cwd: string;

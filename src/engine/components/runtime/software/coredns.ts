@@ -1,7 +1,6 @@
 import { durationMs } from '../../../api/go-duration.ts';
 import { part } from '../../../kernel/parts.ts';
 import { KUBEADM_COREFILE } from '../../../os/network/corefile.ts';
-import { enforces } from '../../../os/node/start-rules.ts';
 import { type Behaviour, exits, type Launch, main, option } from './behaviour.ts';
 
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -17,7 +16,7 @@ export function coredns(launch: Launch): Behaviour {
   if (corefile === undefined)
     return exits(launch, 1, [`loading Caddyfile via flag: open ${path}: no such file or directory`]);
   // The stub of systemd-resolved is on the node's loopback address, which in a pod is CoreDNS itself.
-  const itself = enforces(launch, 'node-dns') ? LOOPBACK_SERVER.exec(launch.read(RESOLV_CONF) ?? '')?.[1] : undefined;
+  const itself = LOOPBACK_SERVER.exec(launch.read(RESOLV_CONF) ?? '')?.[1];
   if (corefile === KUBEADM_COREFILE && itself === undefined) return program;
   const started = part('corefile').start(corefile.replaceAll(RESOLV_CONF, itself ?? RESOLV_CONF), path);
   if ('error' in started) return exits(launch, 1, [started.error]);

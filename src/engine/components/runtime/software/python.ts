@@ -1,4 +1,3 @@
-import { isLenient } from '../../../os/node/start-rules.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import { baseName } from '../../../os/shell/tools/io.ts';
 import { type Behaviour, exits, isLoopback, type Launch, option, portOf, serves, unknown } from './behaviour.ts';
@@ -9,8 +8,7 @@ export function python(launch: Launch): Behaviour {
   const { argv, cwd } = launch;
   if (/^(http\.server|SimpleHTTPServer)$/.test(option(argv, 'm') ?? '')) {
     const url = argv.find((word) => word.includes('://'));
-    if (url && !isLenient(launch))
-      return exits(launch, 2, [`server.py: error: argument port: invalid int value: '${url}'`]);
+    if (url) return exits(launch, 2, [`server.py: error: argument port: invalid int value: '${url}'`]);
     const ports = [portOf(argv.find((word) => /^\d+$/.test(word))) ?? 8000];
     const local = isLoopback(option(argv, 'bind', 'b')) ? ports : [];
     return {

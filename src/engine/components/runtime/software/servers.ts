@@ -1,5 +1,4 @@
 import { part } from '../../../kernel/parts.ts';
-import { isLenient } from '../../../os/node/start-rules.ts';
 import { NO_ANSWER, NOT_HTTP_ANSWER } from '../../../os/shell/network.ts';
 import { absolute } from '../../../os/shell/streams.ts';
 import {
@@ -41,7 +40,7 @@ export function server(launch: Launch, address?: string, bind?: string): Behavio
   const port = portOf(given) ?? usual;
   if (port === undefined || (image.component && !image.tls.includes(usual ?? 0))) return program;
   const tls = image.tls.map((one) => (one === usual ? port : one));
-  const isUrl = (option(argv, 'port') ?? env(image.portVariable))?.includes('://') && !isLenient(launch);
+  const isUrl = (option(argv, 'port') ?? env(image.portVariable))?.includes('://');
   const assumption = isUrl && { unknown: `the effect of the port ${given}`, outcome: `it is assumed to use ${port}` };
   return {
     ...program,

@@ -1,12 +1,9 @@
 import { Queue } from '../../../../client/queue.ts';
-import { callsOf, workloadsIn } from '../../../../model/apps/app-map.ts';
-import { type ObjectStore, storeOf } from '../../../../model/objects/object-store.ts';
 import { runFromPayload, runToPayload } from '../../../../runs/file/run-file.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { isExercise } from '../../../lessons/guide/in-frame.ts';
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { call } from '../../../session/calls.ts';
-import { sendWithCalls } from '../../../session/follow-calls.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
 import type { EmbedOptions } from '../options.ts';
@@ -33,8 +30,6 @@ async function openStory(session: Session, options: EmbedOptions, bookmark: Book
   if (options.run === undefined) return openLessonShow(session, options, bookmark);
   return openRunShow(session, await runFromPayload(options.run), options, bookmark);
 }
-
-const hasCalls = (store: ObjectStore): boolean => workloadsIn(store).some((one) => callsOf(store, one).length > 0);
 
 /** Changes between the author's story and the engine's narration of what somebody else does. */
 export class Director {
@@ -72,8 +67,6 @@ export class Director {
       // Acts of the same instant make one story, which would begin with the earlier act again.
       if (teller === 'reader' && session.story.getState().story?.since === session.mirror.now)
         await call(session, 'run', 'pass', session.mirror.now + 1);
-      // Users who begin again are counted anew, so they are left alone where no app calls another.
-      if (teller === 'reader' && hasCalls(storeOf(session.mirror))) await sendWithCalls(session);
       send();
       this.store.setState({ show: await showFromNow(session, this.show.title) });
       if (teller === 'page') return;

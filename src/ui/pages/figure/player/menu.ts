@@ -189,8 +189,7 @@ async function addressOf(film: Film, ms: number, name: string, page: string): Pr
   const run = {
     format: 'orrery-run',
     version: 2,
-    statesLeniency: true,
-    statesMinikube: true,
+    release: 2,
     name,
     options: film.run.options,
     inputs,

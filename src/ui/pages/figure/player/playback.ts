@@ -254,13 +254,12 @@ export class Playback implements FigurePlayer, Stepped {
     showProgress(this.#view.controls, { state: 'play', share, moves: 0, isDone: false });
   }
 
-  get #options(): Pick<Job, 'spans' | 'plan' | 'lenient' | 'value'> & Required<Pick<Job, 'layout' | 'moves'>> {
-    const { spans, plan, lenient } = this.#data.still ?? {};
+  get #options(): Pick<Job, 'spans' | 'plan' | 'value'> & Required<Pick<Job, 'layout' | 'moves'>> {
+    const { spans, plan } = this.#data.still ?? {};
     return {
       layout: this.#view.layout,
       spans,
       plan,
-      lenient,
       value: this.#value ?? this.#view.parts?.value,
       moves: this.#moves,
     };

@@ -9,8 +9,7 @@ import { TEXT as DOCK } from '../../../features/dock/text.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { siteHas } from '../../../kit/site-parts.ts';
 import { closeTool, isInSight, showTool } from '../../../session/dock.ts';
-import { leaveForFreePlay } from '../../../session/follow-calls.ts';
-import { hasLesson } from '../../../session/guide.ts';
+import { closeLesson, hasLesson } from '../../../session/guide.ts';
 import { preferences, THEMES } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
@@ -59,7 +58,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
 /** The site's menu. This page is free play, unless a lesson is open in it. */
 function pageItems(session: Session): MenuItem[] {
   const isFree = !hasLesson(session);
-  const play = (): void => (isFree ? undefined : leaveForFreePlay(session));
+  const play = (): void => (isFree ? undefined : closeLesson(session));
   return sitePages(siteHas).map(({ id, label }) => ({
     id,
     label,

@@ -140,14 +140,17 @@ function Loading() {
 /** How a loaded run ends otherwise than it did. It takes a while to read, so it has a place of its own above the diagram. */
 export function EndsDifferently() {
   const session = useSession();
-  const { name = '', differences, missed, failing } = usePast((state) => state.loaded) ?? {};
-  if ((differences ?? missed ?? failing) === undefined) return null;
+  const { name = '', differences, missed, failing, removed } = usePast((state) => state.loaded) ?? {};
+  if ((differences ?? missed ?? failing ?? removed) === undefined) return null;
   return (
     <div className={styles.above}>
       <Notice icon="warning" kind="problem" onClose={() => session.past.setState({ loaded: undefined })}>
         {differences !== undefined && <p>{TEXT.loadedDiffers(name, differences)}</p>}
         {missed !== undefined && <p>{TEXT.loadedWithout(name, missed)}</p>}
         {failing !== undefined && <p>{TEXT.loadedFailing(name, failing)}</p>}
+        {removed?.map((one) => (
+          <p key={one}>{TEXT.removed[one]}</p>
+        ))}
       </Notice>
     </div>
   );

@@ -15,7 +15,7 @@ import { yamlOf } from '../../../lessons/player/of-run.ts';
 import { openLesson } from '../../../lessons/player/runner.ts';
 import { lessonNamed } from '../../../lessons/player/source.ts';
 import { useSession } from '../../../session/context.ts';
-import { leaveForFreePlay } from '../../../session/follow-calls.ts';
+import { closeLesson } from '../../../session/guide.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
@@ -68,7 +68,7 @@ export default function LessonsDialog() {
             {TEXT.lessons.file}
           </Button>
           {isPresenting ? (
-            <Button onClick={closing(leaveForFreePlay)}>{TEXT.lessons.none}</Button>
+            <Button onClick={closing(closeLesson)}>{TEXT.lessons.none}</Button>
           ) : (
             <Button onClick={() => session.view.setState({ dialog: 'marking' })}>{own.mark}</Button>
           )}

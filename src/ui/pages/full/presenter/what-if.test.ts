@@ -18,8 +18,7 @@ import { keepsPicture } from '../../../lessons/player/stop-view.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { call } from '../../../session/calls.ts';
 import { createSession } from '../../../session/create-session.ts';
-import { leaveForFreePlay } from '../../../session/follow-calls.ts';
-import { supportLessons } from '../../../session/guide.ts';
+import { closeLesson, supportLessons } from '../../../session/guide.ts';
 import type { Session } from '../../../session/session.ts';
 import { changeToMap } from './detour-picture.ts';
 import { keepDetour } from './keep-detour.ts';
@@ -128,8 +127,8 @@ async function openShop(cluster = LESSON.cluster, more: readonly string[] = []):
 const STOP_DB = 'kubectl scale deployment db --replicas=0';
 
 it.each([
-  [undefined, 100],
-  [true, 0],
+  [undefined, 0],
+  [false, 100],
 ])(
   'a lesson whose cluster has followsCalls: %s serves %i % without its database',
   { tags: 'long' },
@@ -143,12 +142,12 @@ it.each([
 
 it('the users of any lesson follow the calls in free play after it', { tags: 'long' }, async () => {
   await openShop(LESSON.cluster, [STOP_DB, 'sleep 20']);
-  leaveForFreePlay(session);
+  closeLesson(session);
   await call(session, 'run', 'pass', session.mirror.now + 2_000);
   expect(session.mirror.users).toMatchObject([{ spec: { perSecond: 5 }, served: { percent: 0 } }]);
 });
 
-it('the users of a stop follow the calls in a detour, and only there', { tags: 'long' }, async () => {
+it('the users of a stop follow the calls in a detour too', { tags: 'long' }, async () => {
   await openShop();
   const before = await standing();
   await beginDetour(session);
@@ -158,7 +157,7 @@ it('the users of a stop follow the calls in a detour, and only there', { tags: '
   expect(session.mirror.users).toMatchObject([{ served: { percent: 0, failingCall: 'Service/default/db' } }]);
   await endDetour(session);
   expect(await standing()).toEqual(before);
-  expect(session.mirror.users.map(({ spec }) => spec.followsCalls)).toEqual([undefined]);
+  expect(session.mirror.users.map(({ spec }) => spec.followsCalls)).toEqual([true]);
 });
 
 it('a real client reads a stop without moving it, and its write begins a detour', { tags: 'long' }, async () => {

@@ -1,6 +1,5 @@
 /** What nginx checks in its configuration before it listens. The messages were compared with those of nginx 1.22. */
 
-import { isLenient } from '../../../../os/node/start-rules.ts';
 import { Failure } from '../../../../os/shell/failure.ts';
 import { absolute } from '../../../../os/shell/streams.ts';
 import { addressOf } from '../../../../os/shell/tools/name-lookups.ts';
@@ -20,8 +19,7 @@ export function checkNginx(
   const all = flatten(config);
   checkDirectives(config, launch.image.name !== 'nginx' || named(config, 'load_module').length > 0);
   const url = named(all, 'listen').find(({ args }) => args[0]?.includes('://'));
-  if (url && !isLenient(launch))
-    throw new Failure(`invalid host in "${url.args[0]}" of the "listen" directive in ${url.at}`);
+  if (url) throw new Failure(`invalid host in "${url.args[0]}" of the "listen" directive in ${url.at}`);
   for (const section of [...named(config, 'http'), ...named(config, 'stream')]) checkServers(section);
   for (const { block } of all) {
     const matches = named(block, 'location').filter(({ args }) => !args[0]?.startsWith('~'));

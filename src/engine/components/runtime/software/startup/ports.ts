@@ -1,5 +1,4 @@
 /** What databases say about a port that is no number, such as the `tcp://…` in a Service's variable `NAME_PORT`. */
-import { isLenient } from '../../../../os/node/start-rules.ts';
 import { type Behaviour, exits, type Launch } from '../behaviour.ts';
 
 type Refusal = (launch: Launch, port: string) => Behaviour;
@@ -34,5 +33,4 @@ export const refusalOfPort = (
   software: keyof typeof REFUSALS,
   launch: Launch,
   port: string | undefined,
-): Behaviour | undefined =>
-  port && /^[^\d-]/.test(port) && !isLenient(launch) ? REFUSALS[software](launch, port) : undefined;
+): Behaviour | undefined => (port && /^[^\d-]/.test(port) ? REFUSALS[software](launch, port) : undefined);
