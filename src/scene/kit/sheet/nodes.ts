@@ -158,14 +158,14 @@ export function addNode(
 }
 
 export const plugShape = (at: Point, isOn: boolean): Drawing => [
-  disc(at, 18, { fill: mix(ON_NODE_BAR, 18, isOn ? NODE_BAR : DEAD_BAR) }),
+  disc(at, 17, { fill: mix(ON_NODE_BAR, 18, isOn ? NODE_BAR : DEAD_BAR) }),
   glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, ON_NODE_BAR),
 ];
 
 /** At the right end of a node's bar. */
 export function addNodePlug(sheet: Sheet, name: string, bar: Rect, options: BoxOptions = {}): void {
   const isOn = sheet.state.machine(name)?.powered !== false;
-  const at = point(right(bar) - 25, bar.y + bar.height / 2);
+  const at = point(right(bar) - 23, bar.y + bar.height / 2);
   const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
   const control = sheet.canAct && { label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') };
   sheet.add(`plug/${name}`, plugShape(at, isOn), { layer: 'control', ...control, ...options });

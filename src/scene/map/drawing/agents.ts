@@ -9,7 +9,7 @@ import { text } from '../../kit/sheet/type.ts';
 import { FINE } from '../../kit/sheet/units.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
-import { agentName, agentRow, type PlacedAgent } from '../layout/agents.ts';
+import { agentName, agentRow, hasCards, type PlacedAgent } from '../layout/agents.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';
@@ -45,7 +45,7 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] 
 
 /** What lines lead to: their cards, or else their icons. */
 export const agentAreas = (map: MapDrawing, column: PlacedColumn): Map<string, Rect> =>
-  new Map(agentsOn(map, column).map(({ id, area, head }) => [id, map.layout.agents.form === 'bare' ? head : area]));
+  new Map(agentsOn(map, column).map(({ id, area, head }) => [id, hasCards(map.layout.agents.form) ? area : head]));
 
 export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent: string, node: string): CardMode {
   if (isOff(state, node) || isBooting(state, node)) return 'dark';
@@ -63,7 +63,7 @@ function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
   const term = agent === 'cni' ? 'CNI' : agent;
   const name = SHARED.on(term, node);
   if (agent !== 'cni') addSwitch(sheet, { id: address, name, address }, placed.head);
-  const hasCard = layout.agents.form === 'tall' || layout.agents.form === 'flat';
+  const hasCard = hasCards(layout.agents.form);
   const colour = mode === 'acting' && !hasCard ? BRAND : inkOn(mode);
   const style = { width: widthOf(placed.name, true, FINE), size: FINE, isBold: true, colour };
   const drawing = [

@@ -40,8 +40,12 @@ export function nameOf(
 ): PodName | undefined {
   const forms = formsOf(map, row, pod, withKind);
   // All pods of a row get the same form, whichever letters they have drawn.
-  const ends = row.shown.slice(0, MOST_COMPARED).map(({ key }) => widthOf(shortPodName(key).slice(1)));
-  const slack = ({ after }: PodName): number => (after ? Math.max(widthOf(after), ...ends) - widthOf(after) : 0);
+  const ends = row.shown.slice(0, MOST_COMPARED).map(({ key }) => shortPodName(key).slice(1));
+  const end = shortPodName(pod.key).slice(1);
+  const beyond = (isBold: boolean): number =>
+    Math.max(0, ...ends.map((one) => widthOf(one, isBold) - widthOf(end, isBold)));
+  const slack = ({ before, own, after }: PodName): number =>
+    after ? beyond(false) : before && own === end ? beyond(true) : 0;
   return (
     forms.find((one) => widthOfName(one) + slack(one) <= width) ?? (width > LEAST_FOR_CUT ? forms.at(-1) : undefined)
   );

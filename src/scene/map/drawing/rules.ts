@@ -65,45 +65,52 @@ export function addRules(map: MapDrawing): void {
       const first = isInFocus || bar.strip ? firstToOpen(map, all) : undefined;
       for (const one of all) {
         const hasNews = one.rule.staleSince !== undefined || (isInFocus && hasJustChanged(sheet, one.rule.node));
-        const opened = one === first || hasNews ? opening(map, one, one === first) : undefined;
+        const isWanted = one === first || (first !== undefined && layout.rules.hasCards && isEntered(map, one));
+        const opened = isWanted || hasNews ? opening(map, one, isWanted) : undefined;
         addRule(map, one, opened);
         if (opened) addLines(map, one, opened, one === first && isInFocus);
       }
     }
 }
 
+const isEntered = ({ contents: { way } }: MapDrawing, { rule }: Placed): boolean =>
+  way?.isBalanced === false && way.nodes.includes(rule.node);
+
 /** That of the selected node, or one that is out of date, or else that of the node at which the users enter or run. */
-function firstToOpen({ sheet, contents, layout }: MapDrawing, all: readonly Placed[]): Placed | undefined {
-  const { way, users } = contents;
+function firstToOpen(map: MapDrawing, all: readonly Placed[]): Placed | undefined {
+  const { sheet, contents, layout } = map;
+  const { users } = contents;
   const from = users?.spec.from ?? '';
   const origin = sheet.state.object<Pod>(from)?.spec.nodeName ?? from;
   const inNodes = all.filter(({ column }) => column !== layout.annex);
   return (
     inNodes.find(({ rule }) => isSelected(sheet, `Node//${rule.node}`)) ??
     inNodes.find(({ rule }) => rule.staleSince !== undefined) ??
-    inNodes.find(({ rule }) => way?.nodes.includes(rule.node) && !way.isBalanced) ??
+    inNodes.find((one) => isEntered(map, one)) ??
     inNodes.find(({ rule }) => rule.node === origin) ??
     inNodes.at(-1)
   );
 }
 
 /** The card while it is closed. */
-export function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area }: PlacedColumn): Rect {
+function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area }: PlacedColumn): Rect {
   const { cardWidth, hasCards } = layout.rules;
   const { grid } = layout;
   // In a narrow node, it reaches into the strips of the neighbours.
-  const x = hasCards ? area.x + CARD.margin : clamp(area.x + 4, grid.x, right(grid) - cardWidth - 4);
+  const x = hasCards
+    ? area.x + CARD.margin
+    : clamp(centre(area).x - cardWidth / 2, grid.x + 4, right(grid) - cardWidth - 4);
   return rect(x, strip?.y ?? y - CARD.head / 2, cardWidth, CARD.head);
 }
 
 /** The most that a card may take, if it may open. */
-function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isFirst: boolean): Rect | undefined {
+function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isWanted: boolean): Rect | undefined {
   const { form, hasCards } = map.layout.rules;
   const closed = cardOf(map, bar, column);
   if (column === map.layout.annex) return undefined;
   if (bar.strip) {
     const width = hasCards ? column.area.width - 2 * CARD.margin : closed.width;
-    return hasCards || isFirst ? { ...closed, width, height: bar.strip.height } : undefined;
+    return hasCards || isWanted ? { ...closed, width, height: bar.strip.height } : undefined;
   }
   if (form !== 'beside' || row.bars.some(({ y }) => y > bar.y)) return undefined;
   const below = rect(closed.x, bottom(closed), closed.width + 4, bottom(row.cells) - bottom(closed));
@@ -116,10 +123,10 @@ function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isFirst: bool
   return y === undefined ? undefined : { ...closed, y, height: end - y };
 }
 
-function opening(map: MapDrawing, placed: Placed, isFirst: boolean): Opened | undefined {
+function opening(map: MapDrawing, placed: Placed, isWanted: boolean): Opened | undefined {
   const { sheet, contents } = map;
   const { rule, bar } = placed;
-  const room = roomToOpen(map, placed, isFirst);
+  const room = roomToOpen(map, placed, isWanted);
   const down = room ? linesIn(room.height) : 0;
   const count = rule.targets?.length ?? 0;
   if (room === undefined || down < clamp(count, 1, 3)) return undefined;
@@ -136,7 +143,7 @@ function opening(map: MapDrawing, placed: Placed, isFirst: boolean): Opened | un
   const wide = count > down ? spelled(2) : undefined;
   const { area, ...rest } = wide && wide.area.width <= room.width ? wide : spelled(1);
   const hasNews = isStale || rest.lines.some(({ state }) => state === 'added' || state === 'removed');
-  if (rest.lines.length === 0 || !(isFirst || hasNews)) return undefined;
+  if (rest.lines.length === 0 || !(isWanted || hasNews)) return undefined;
   return { ...rest, area: { ...area, width: Math.min(area.width, room.width) } };
 }
 

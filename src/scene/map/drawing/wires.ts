@@ -4,7 +4,7 @@ import { programAt } from '../../../model/machines/address.ts';
 import { isBetween, linkBetween } from '../../../model/state/links.ts';
 import { BAD, BRAND, IDLE_WIRE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Wire } from '../../kit/scene.ts';
+import type { Box, Wire } from '../../kit/scene.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { arrow, shifted } from '../../kit/sheet/marks.ts';
 import { badge } from '../../kit/sheet/shapes.ts';
@@ -121,6 +121,9 @@ function addMemberCuts(sheet: Sheet, plane: PlaneLayout): void {
   }
 }
 
+/** A line may pass behind a Service's sign. */
+const isSign = ({ aliases }: Box): boolean => aliases?.includes('lists/services') === true;
+
 /** While kube-proxy acts, an arrow leads from it up to the rule that it writes. */
 function addWriting(map: MapDrawing, column: PlacedColumn): void {
   const { sheet, contents, layout } = map;
@@ -132,7 +135,7 @@ function addWriting(map: MapDrawing, column: PlacedColumn): void {
   const tipY = bottom(rule) + px(5);
   const isFree = (x: number): boolean =>
     x < Math.min(right(proxy), right(rule)) - px(3) &&
-    thingsIn(sheet, rect(x - 6, tipY, 12, proxy.y - tipY - 1)).length === 0;
+    thingsIn(sheet, rect(x - 6, tipY, 12, proxy.y - tipY - 1)).every(isSign);
   const x = [rule.x + px(54), Math.max(proxy.x, rule.x) + px(6)].filter((one) => one > proxy.x).find(isFree);
   const edge = column.area.x + 3;
   const { y } = centre(proxy);

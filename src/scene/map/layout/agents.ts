@@ -61,6 +61,8 @@ const SWITCH_ROOM = SWITCH - 6;
 
 export const agentName = (id: string): string => ({ containerd: TEXT.plane.runtime, cni: 'CNI' })[id] ?? id;
 
+export const hasCards = (form: Form): boolean => form === 'tall' || form === 'flat';
+
 const nameWidth = (name: string): number => widthOf(name, true, FINE);
 const sum = (all: readonly number[]): number => all.reduce((total, one) => total + one, 0);
 const fits = (widths: readonly number[], room: number): boolean =>
@@ -85,8 +87,8 @@ export function agentsLayoutOf(
   const form = ([isLow ? 'flat' : 'tall', 'bare'] as const).find(hasRoom) ?? 'icons';
   const bus = BUS[hasBus ? (isLow ? 'low' : 'usual') : 'none'];
   const own = HEIGHTS[form] + BELOW[form];
-  // Bare ones take the height of cards where they can, which keeps the line to the API server straight.
-  const air = form === 'bare' && !isLow && hasBus ? HEIGHTS.tall + BELOW.tall - own : 0;
+  // Icons take the height of cards where they can, which keeps the line to the API server straight.
+  const air = form !== 'tall' && !isLow && hasBus ? HEIGHTS.tall + BELOW.tall - own : 0;
   const height = bus + (names.length > 0 ? own + air : 0);
   return { y: 0, height, busY: bus / 2 - px(4), rowY: bus + 0.6 * air, form };
 }
@@ -94,10 +96,9 @@ export function agentsLayoutOf(
 /** Places the agents of the node that has this area. They share its spare width equally. */
 export function agentRow(agents: readonly Agent[], { y, rowY, form }: AgentsLayout, node: Rect): PlacedAgent[] {
   const least = agents.map(({ name, hasSwitch }) => leastWidth(form, name, hasSwitch));
-  const hasCards = form === 'tall' || form === 'flat';
-  const gap = clamp((node.width - sum(least)) / (agents.length + 1), 0, hasCards ? SPACING.most : SPACING.least);
+  const gap = clamp((node.width - sum(least)) / (agents.length + 1), 0, hasCards(form) ? SPACING.most : SPACING.least);
   const inner = node.width - sum(least) - (agents.length - 1) * gap;
-  const spare = (inner - 2 * Math.min(hasCards ? SPACING.side : gap, inner / 2)) / agents.length;
+  const spare = (inner - 2 * Math.min(hasCards(form) ? SPACING.side : gap, inner / 2)) / agents.length;
   const widths = least.map((width) => Math.min(Math.max(WIDEST, width), width + spare));
   let x = centre(node).x - (sum(widths) + (agents.length - 1) * gap) / 2;
   const row = agents.map((agent, i) => {

@@ -76,7 +76,8 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
   const { replicas = 1 } = summaryOf(sheet.state, row.object) ?? {};
   const isSparse = replicas <= nodes && width >= SIZES.sparse + CAPTION + 2 * GAP;
   const size =
-    first && sizeFor(row, roomIn(first), { usualPitch: width / usual, count: Math.max(usual, fullest), isSparse });
+    first &&
+    sizeFor(row, roomIn(first), { usualPitch: (width + GAP) / usual, count: Math.max(usual, fullest), isSparse });
   // Pods leave the room in which a rule opens, until they need it for their words.
   const staysBeside = (column: PlacedColumn, own: readonly Group[]): boolean => {
     const room = besideCard(column);
@@ -101,7 +102,10 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
           ? 40
           : 24
         : Math.min(0.14 * room.width, isIndented ? 60 : 40);
-    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent }) };
+    // A pod with its name beside it stands clear of the dots on its pipe.
+    const pastDots =
+      layout.hasRuleDots && !hasCards && !isIndented ? Math.min(column.ruleX + 24 - room.x, 0.3 * room.width) : 0;
+    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent: Math.max(indent, pastDots) }) };
     if (!roomAround(sheet.focus).isSteady) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
@@ -167,7 +171,7 @@ function sizeFor(row: PlacedRow, room: Rect, { usualPitch, count, isSparse }: Cr
     ? Math.min(SIZES.thin, height)
     : clamp(0.54 * room.height, Math.min(least, height), SIZES.large) +
       clamp(0.15 * (room.height - ROOMY), 0, SIZES.largest - SIZES.large);
-  const byWidth = usualPitch - GAP / 2 - 1;
+  const byWidth = usualPitch - GAP;
   const own = Math.floor(Math.min(byHeight, Math.max(byWidth, SIZES.least)));
   const fits = (size: number): boolean => perLine(room, size) * Math.floor((height + 4) / (size + 4)) >= count;
   const sizes = [own, Math.min(own, SIZES.least), Math.min(own, SIZES.small), SIZES.dot];
@@ -224,7 +228,7 @@ function tiled(
   // The first pod stays in its place when a second one comes, as far as that has room.
   const left = row.isThin || areNamesBeside ? Math.min(start, centred + (row.isThin ? centred - room.x : 0)) : centred;
   const hasCaptions = lines === 1 && linesBelow > 0 && (across === 1 || pitch >= 66);
-  const captionWidth = across === 1 ? room.width : Math.min(pitch - 4, size + 2 * (left - room.x) + GAP);
+  const captionWidth = across === 1 ? room.width : Math.min(pitch - GAP, size + 2 * (left - room.x) + GAP);
   const items = groups.map((pods, i) => {
     const x = left + (i % across) * pitch;
     const caption = hasCaptions ? below(x + (size - captionWidth) / 2, captionWidth) : undefined;

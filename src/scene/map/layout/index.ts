@@ -123,7 +123,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   );
   const agents = agentsLayoutOf(agentNames, {
     width: nodeWidth,
-    isLow: isLow || isTight,
+    isLow: isLow || isBelow,
     hasBus: plane !== undefined,
     hasSwitches: sheet.askedFor.some((id) => id.startsWith('switch/')),
   });

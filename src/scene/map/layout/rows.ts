@@ -135,6 +135,7 @@ export function placeRows(
     if (spare < 0 && (count > 1 || form === 'whole')) continue;
     // A row with many chips is higher than its pods need, so the others may get more than an equal share.
     let cells = clamp(least + Math.floor(spare / count), least, most);
+    while (cells > least && spareWith(at(cells, form)) < 0) cells = Math.max(least, cells - 4);
     while (cells + 4 <= most && spareWith(at(cells + 4, form)) >= 0) cells += 4;
     return lowered(cells, hasRoomForNamesBeside(sheet, contents, room) ? CELLS.least : CELLS.withWords, form);
   }
@@ -259,7 +260,9 @@ function placeBars(
   const start = top - (row === rows[0] ? Math.min(beyond.above, rules.strip) : 0);
   const strip = { y: start + rules.air, height: rules.strip - 2 * rules.air };
   const air =
-    side.kind === 'plane' && form !== 'thin' && row.bars.length > 0 ? clamp((cells - CELLS.least) / 4, 0, GAP) : 0;
+    (side.kind === 'plane' || rules.hasCards) && form !== 'thin' && row.bars.length > 0
+      ? clamp((cells - CELLS.least) / 4, 0, GAP)
+      : 0;
   let end = main ? start + rules.strip + BAR_PITCH : top + air;
   const bars = row.bars.map((bar): PlacedBar => {
     if (bar === main) return { ...bar, y: start + rules.strip + BAR_PITCH / 2, strip, isThin: false };

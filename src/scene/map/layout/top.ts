@@ -126,7 +126,7 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const between = last && beforeLast ? (right(beforeLast.area) + last.area.x) / 2 : middle;
   const unbent = contents.pooling === 'all' ? Math.min(between, right(room) - width + half) : between;
   const landings = real.length > 0 ? real : [{ x: unbent }];
-  const wanted = landings.length > 1 ? middle : (landings[0] as Landing).x;
+  const wanted = landings[(landings.length - 1) / 2]?.x ?? middle;
   const placeAt = (x: number): number => clamp(x - half, room.x, Math.max(room.x, right(room) - width));
   const leaves = (x: number): number => Math.max(x - room.x, right(room) - x - width);
   // On a steady map, the chain of steps has a place of its own.
