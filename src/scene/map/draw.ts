@@ -1,11 +1,13 @@
 /** Draws the map onto a sheet. It does not know which page shows it. */
 
+import { bottom, rect } from '../kit/geometry.ts';
 import { withApps } from '../kit/sheet/shared-prefix.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../kit/sheet/type.ts';
 import { FINE } from '../kit/sheet/units.ts';
 import { includes, isFar } from '../kit/staging.ts';
 import type { Contents } from './contents/index.ts';
+import { hasPods } from './contents/rows.ts';
 import { addAgents } from './drawing/agents.ts';
 import { addAlerts } from './drawing/alerts.ts';
 import { addApiServer } from './drawing/api-server.ts';
@@ -30,6 +32,7 @@ import { addWires } from './drawing/wires.ts';
 import { type ChainList, stripsFor } from './layout/chain.ts';
 import { type Layout, layoutOf } from './layout/index.ts';
 import type { Fit } from './layout/rows.ts';
+import { PLATE } from './measures.ts';
 import { addTilesBesideNodes } from './tiles/index.ts';
 
 export const FILLING: Fit = { isSnug: false, leastEmpty: 60 };
@@ -39,6 +42,7 @@ const BELOW_STRIP = 14;
 export function drawMap(sheet: Sheet, contents: Contents, fit: Fit = FILLING): MapDrawing {
   const hasSmallPrint = includes(sheet.focus, 'smallPrint') && !sheet.isNarrow && !isFar(sheet.focus);
   return withType(hasSmallPrint ? FINE : SMALL, () => {
+    const { height } = sheet;
     const { layout, strip } = layoutWithStrip(sheet, contents, fit);
     sheet.height = layout.height + roomFor(strip);
     const drawn = { red: new Set<string>(), records: new Map(), spots: new Map() };
@@ -47,8 +51,17 @@ export function drawMap(sheet: Sheet, contents: Contents, fit: Fit = FILLING): M
       () => sheet.apps,
       () => addParts(map, strip),
     );
+    if (!strip && !leavesPodsInSight(layout, height)) unpinPlates(sheet);
     return map;
   });
+}
+
+/** Whether plates that stay at the foot of a room so high leave the first row free. */
+const leavesPodsInSight = ({ rows, height: whole }: Layout, height: number): boolean =>
+  whole <= height || height === 0 || bottom(rows.find(hasPods)?.area ?? rect(0, 0, 0, 0)) <= height - PLATE;
+
+function unpinPlates({ boxes }: Sheet): void {
+  for (const [i, box] of boxes.entries()) if (box.isPinned) boxes[i] = { ...box, isPinned: false };
 }
 
 const roomFor = (strip: ChainList | undefined): number => (strip ? strip.height + BELOW_STRIP : 0);

@@ -21,12 +21,23 @@ import { tableOf } from './table.ts';
 export const mapAt =
   (view: 'map' | 'machines'): View =>
   (state, focus, room) =>
-    mapScene(state, focus, room, wantedAt(view, state, focus), typeSizesFor(focus, room));
+    mapScene(state, focus, room, wantedAt(view, state, focus, room), typeSizesFor(focus, room));
 
-export function wantedAt(view: string, state: ClusterState, focus: Focus): Wanted {
+/** In pixels. A lower room has no place for pods between the components, so it has those only if they are asked for. */
+const LEAST_FOR_COMPONENTS = 320;
+
+export function wantedAt(view: string, state: ClusterState, focus: Focus, room?: Size): Wanted {
   const { choices, only, story, staging } = focus;
   const { isSteady, hasPanel } = roomAround(focus);
-  const layers = shownLayers({ chosen: choices?.layers, only, view, isSteady, story });
+  const isTooLow =
+    room !== undefined && room.height > 0 && room.height < LEAST_FOR_COMPONENTS && view === 'map' && !only;
+  const layers = shownLayers({
+    chosen: choices?.layers ?? (isTooLow ? 'traffic' : undefined),
+    only,
+    view,
+    isSteady,
+    story,
+  });
   const parts = partsOfLayers(layers, only);
   if (layers.length === 1 && includes(focus, 'street')) parts.add('street');
   if (includes(focus, 'extras') || (includes(focus, 'system') && !only)) parts.add('system');

@@ -103,10 +103,10 @@ describe('traffic', () => {
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     cluster.advance(20_000);
     const unnoticed = look(watched);
-    expect(unnoticed.text('nodes-title')).toMatch(/^worker silent for \d\d of 50 s$/);
+    expect(unnoticed.text('Node//kind-worker')).toMatch(/worker silent for \d\d of 50 s$/);
     expect(hasRing(unnoticed.box('record/Node//kind-worker')!)).toBe(true);
     expect(unnoticed.text('users')).toMatch(/^\d\d % were served/);
-    expect(unnoticed.box(`drop/${dead}`)?.marks[0]).toMatchObject({ fill: FAILING_PIPE });
+    expect(unnoticed.box(`drop/${dead}`)?.marks[0]).toMatchObject({ stroke: FAILING_PIPE });
     expect(look(watched, 'traffic').text('Deployment/default/web')).toMatch(/3 of 3.* worker is off/);
     cluster.advance(35_000);
     const noticed = look(watched);
@@ -127,12 +127,12 @@ describe('traffic', () => {
     expect(isPale()).toBe(false);
   });
 
-  it('rows, columns, pods and users stay where they are while the users’ node dies and is noticed', () => {
+  it('rows, columns and pods stay where they are while the users’ node dies, and the users go to the next', () => {
     const watched = running(THREE_TIERS);
     watched.cluster.ask({ to: 'Service/default/tickets', via: '*', perSecond: 10 });
     const places = (layers?: string) =>
       look(watched, layers).boxes.flatMap(({ id, x, y, width, height }) =>
-        /^(tray\/|ground\/|Pod\/|users$)/.test(id) ? [[id, x, y, width, height]] : [],
+        /^(tray\/|ground\/|Pod\/)/.test(id) ? [[id, x, y, width, height]] : [],
       );
     watched.cluster.advance(2_000);
     const before = [places(), places('traffic')];
@@ -141,6 +141,13 @@ describe('traffic', () => {
       watched.cluster.advance(ms);
       expect([places(), places('traffic')]).toEqual(before);
     }
+    const { box, all } = look(watched);
+    const tray = box(`tray/node/${watched.cluster.users()[0]?.entry}`)!;
+    const [way] = all('way/');
+    // It comes straight down.
+    expect(way?.width).toBeLessThan(10);
+    expect(way?.x).toBeGreaterThan(tray.x);
+    expect(right(way!)).toBeLessThan(right(tray));
   });
 
   it('each node shows its own rules, also when they are out of date', () => {
@@ -150,7 +157,9 @@ describe('traffic', () => {
     watched.cluster.advance(5_000);
     const { box, text } = look(watched);
     expect(WORKERS.map((node) => addressesIn(box(`rules/${node}`)?.label).length)).toEqual([2, 2, 3]);
-    expect(text('rule-card')).toMatch(/worker3.*unchanged for/);
+    expect(box('rule-card')?.action).toMatchObject({ node: 'kind-worker3' });
+    expect(box('rules/kind-worker3')?.label).toContain('unchanged for');
+    expect(`${text('rules/kind-worker3')} ${text('rule-card')}`).toMatch(/unchanged for|old rules/);
     expect(box('cut/node/kind-worker3')).toBeDefined();
   });
 
@@ -278,7 +287,7 @@ describe('workloads', () => {
     for (const pod of podsOf(watched)) expect(text(pod)).toContain(old.includes(pod) ? '1.27' : '1.28');
     expect(JSON.stringify(boxes)).not.toContain(BAD);
     watched.cluster.advance(60_000);
-    expect(textOf(look(watched).boxes)).not.toContain('1.28');
+    expect(textOf(look(watched).all('Pod/'))).toBe('');
   });
 
   it('the same name in two namespaces is told apart', () => {
@@ -445,10 +454,11 @@ describe('the cluster', () => {
     const watched = running([{ name: 'web', kind: 'DaemonSet' }]);
     watched.cluster.inject({ kind: 'component-crash', target: 'controller-manager', stay: true });
     watched.cluster.advance(1_000);
-    expect(look(watched).text('DaemonSet/default/web')).not.toContain('out of date');
+    expect(look(watched).box('DaemonSet/default/web')?.label).not.toContain('out of date');
     watched.cluster.run('kubectl delete pods --all');
     watched.cluster.advance(5_000);
-    expect(look(watched).text('DaemonSet/default/web')).toContain('status is out of date');
+    expect(look(watched).box('DaemonSet/default/web')?.label).toContain('status is out of date');
+    expect(look(watched).text('DaemonSet/default/web')).toMatch(/out of date|old/);
   });
 
   it('a control-plane node that is not a column says when it is not ready', () => {

@@ -1,8 +1,10 @@
 /** In free play, a mark keeps its place and its meaning while the reader looks at something else. */
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { answered } from '../../headless/scene.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
+import { overlaps } from '../kit/geometry.ts';
 import '../../words/index.ts';
 import { falseClaims } from '../../testing/map/claims.ts';
 import { type Watched, watch } from '../../testing/scenes/clusters.ts';
@@ -31,10 +33,15 @@ function look(watched: Watched, selected?: string): Scene {
 
 const named = ({ boxes }: Scene, prefix: string): Box[] => boxes.filter(({ id }) => id.startsWith(prefix));
 
-it('only the rule of the first row has a line to its card', () => {
+it('spells out the rule of the selected Service, in the row of its pods', () => {
   const watched = running();
-  expect(named(look(watched, 'Service/default/web'), 'rule-card')).toHaveLength(2);
-  expect(named(look(watched, 'Service/default/api'), 'rule-card')).toHaveLength(1);
+  for (const name of ['web', 'api']) {
+    const scene = look(watched, `Service/default/${name}`);
+    const [card, ...others] = named(scene, 'rule-card');
+    expect(others).toEqual([]);
+    expect(card?.action).toMatchObject({ service: `default/${name}` });
+    expect(overlaps(card!, named(scene, `ground/Deployment/default/${name}`)[0]!)).toBe(true);
+  }
 });
 
 it('the pods of a stuck rollout keep their addresses while another Service is selected', () => {

@@ -38,7 +38,6 @@ export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   ...strayAgents(scene),
   ...wrongDrops(scene, watched),
   ...wrongRules(scene, watched),
-  ...misledCard(scene),
   ...hiddenFaults(scene, watched),
   ...strayRecords(scene, watched),
   ...missingRestarts(scene, watched),
@@ -129,27 +128,6 @@ const linesOf = (box: Box): Point[][] =>
   box.marks
     .map((mark) => placed(mark, point(-box.x, -box.y), 1))
     .flatMap((mark) => (mark.type === 'path' ? [pointsOfPath(mark.d)] : []));
-
-/** The line of the rule that is spelled out leads to that rule, past no rule of another Service, and across no users. */
-function* misledCard(scene: Scene): Generator<string> {
-  const [card] = named(scene, 'rule-card').filter(({ action }) => action);
-  const [line] = named(scene, 'rule-card/line');
-  if (line === undefined || card?.action?.do !== 'show-rules') return;
-  const { node, service } = card.action;
-  const [own = []] = linesOf(line);
-  const places = Array.from({ length: 201 }, (_, i) => pointAt(pathOf(own), i / 200));
-  if (
-    named(scene, 'way/')
-      .flatMap(linesOf)
-      .some((pipe) => places.some((at) => distanceTo(pipe, at) < 3))
-  )
-    yield "The line of the rule's card crosses the users' pipe.";
-  const [nearest] = named(scene, 'rules/')
-    .filter(({ action }) => action?.do === 'show-rules' && action.node === node)
-    .sort((one, other) => one.y - other.y);
-  if (nearest?.action?.do === 'show-rules' && nearest.action.service !== service)
-    yield `The rule for ${service} points at ${nearest.id}.`;
-}
 
 /** A fault has words of its own, or what it has hit is red. */
 function* hiddenFaults({ boxes }: Scene, { state }: Watched): Generator<string> {

@@ -104,6 +104,8 @@ export interface RuleLine {
   /** An address with its share of the connections, or a remark. */
   readonly words: string;
   readonly share?: string;
+  /** It was removed because its node is off, and not in the usual course of things. */
+  readonly isLost?: boolean;
   readonly state: Target['state'] | 'added' | 'removed' | 'remark' | 'refusal';
 }
 
@@ -146,9 +148,11 @@ export function spelledOut(
   const removed = then.filter((ip) => !now.includes(ip)).slice(0, Math.max(1, most - now.length - 1));
   const all = [...now, ...removed].sort();
   const shown = fewOf(all, all.length > most || now.length === 0 ? most - 1 : most, (ip) => stateOf(ip) !== 'right');
+  const isLost = (ip: string): boolean =>
+    isOff(sheet.state, endpointsOf(sheet.state, key).find((one) => one.ip === ip)?.node);
   const lines = shown.map((ip): RuleLine => {
     // With the share that it had, the lines would add up to more than all requests.
-    if (!now.includes(ip)) return { words: ip, state: 'removed' };
+    if (!now.includes(ip)) return { words: ip, state: 'removed', isLost: isLost(ip) };
     const percent = 100 / now.length;
     const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
     return { words: ip, share, state: stateOf(ip) };

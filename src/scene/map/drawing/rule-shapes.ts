@@ -69,8 +69,9 @@ export const ruleLineWidth = ({ words, share }: RuleLine): number =>
   widthOf(share ? `${shareOf(share)} ${words}` : words, false, FINE);
 
 /** The share at the left, and the address at the right. One that has just been removed is struck out. */
-export function ruleLine(line: Rect, { words, share, state }: RuleLine, refusal: Colour): Drawing {
-  const inks = { right: INK, leaving: WARN, wrong: BAD, added: BRAND, removed: BAD, remark: SOFT, refusal };
+export function ruleLine(line: Rect, { words, share, state, isLost }: RuleLine, refusal: Colour): Drawing {
+  const removed = isLost ? BAD : SOFT;
+  const inks = { right: INK, leaving: WARN, wrong: BAD, added: BRAND, removed, remark: SOFT, refusal };
   const { y } = centre(line);
   const style = { width: line.width, size: FINE, colour: inks[state], isName: true };
   if (state === 'remark' || state === 'refusal') return text(point(line.x, y), words, { ...style, align: 'start' });
@@ -79,7 +80,7 @@ export function ruleLine(line: Rect, { words, share, state }: RuleLine, refusal:
   const before = share && [shareOf(share), share].find((one) => widthOf(one, false, FINE) + 3 <= x - line.x);
   return [
     before ? text(point(line.x, y), before, { ...style, colour: SOFT, align: 'start' }) : [],
-    state === 'removed' && box(rect(x, y - 1, width, 1.6), { radius: 0, fill: BAD }),
+    state === 'removed' && box(rect(x, y - 1, width, 1.6), { radius: 0, fill: removed }),
     address,
   ];
 }

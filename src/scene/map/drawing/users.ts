@@ -88,18 +88,24 @@ export function addUsers(map: MapDrawing): void {
     handle: hasControl || assumption ? ofPeople : { ...area, x: 0, y: 0 },
     glides: true,
   });
-  if (assumption) addAssumption(map, assumption, rect(x, top + LINE / 2, width, extra * LINE));
+  if (assumption)
+    addAssumption(
+      map,
+      assumption,
+      rect(x, top + LINE / 2, width, extra * LINE),
+      shown.length > 1 || hasControl ? 0 : TARGET,
+    );
   if (hasControl) addLink(map, control, rect(x, controlY - 15, width, 31));
   if (canConnect(map) && (isChosen || !contents.users?.isAsking)) addUsersConnector(map, shifted(exit, 0, 16));
 }
 
-function addAssumption({ sheet }: MapDrawing, assumption: Assumption, line: Rect): void {
+function addAssumption({ sheet }: MapDrawing, assumption: Assumption, line: Rect, least: number): void {
   const { explanation, action } = assumption;
   const lines = Math.round(line.height / LINE);
   const words = lines > 1 || widthOf(assumption.words) <= line.width ? assumption.words : assumption.short;
   const marks = text(leftOf(line), words, { width: line.width, lines, align: 'start', colour: BRAND, isName: true });
   sheet.add('users/assumption', marks, {
-    area: { ...line, width: Math.min(line.width, widthOf(words) + 4), height: Math.max(TARGET, line.height) },
+    area: { ...line, width: Math.min(line.width, widthOf(words) + 4), height: Math.max(least, line.height) },
     layer: 'control',
     glides: true,
     label: explanation,

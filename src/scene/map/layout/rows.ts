@@ -254,8 +254,7 @@ function placeBars(
   top: number,
 ): { bars: PlacedBar[]; end: number } {
   const isThin = ({ id }: Bar): boolean => form === 'thin' && row.type !== 'service' && way?.services[0] !== id;
-  const hasStrip = rules.form === 'above' && rules.row === row.id;
-  const able = hasStrip ? row.bars.filter((bar) => hasRules(bar.service) && !isThin(bar)) : [];
+  const able = rules.form === 'above' && rules.row === row.id ? row.bars.filter((bar) => hasRules(bar.service)) : [];
   const main = able.find(({ isMain }) => isMain) ?? able[0];
   const start = top - (row === rows[0] ? Math.min(beyond.above, rules.strip) : 0);
   const strip = { y: start + rules.air, height: rules.strip - 2 * rules.air };

@@ -41,6 +41,7 @@ const USUAL_LINE = '100 % → 10.244.1.2';
 const LINES = { least: 3, most: 12 };
 /** What a row needs below its pipe for pods with two lines of words below them, or beside them. */
 const PODS = { alone: 140, amongOthers: 96, roomy: 210 };
+const MOST_FORCED = 4;
 const LEAST_BESIDE = px(92);
 const LEAST_AIR = px(5);
 
@@ -63,10 +64,14 @@ export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom)
   const fits = !isSnug && linesIn(spare) >= LINES.least;
   // A lesson without the control plane spends its height on the users' street.
   const isPreferred = fits && (count === 1 || !isWide) && contents.plane !== undefined;
-  if (!isPreferred && (isWide || isSteady)) return { ...onPipe, form: isWide ? 'beside' : 'dots' };
+  // A lesson that asks for the rules is about them, so a few rows get thin before the rules stay closed.
+  const opensBeside = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.amongOthers));
+  const isForced = !isSteady && !opensBeside && count <= MOST_FORCED;
+  if (!isPreferred && !isForced) return { ...onPipe, form: isWide ? 'beside' : 'dots' };
 
-  const wanted = count > 1 ? LINES.least : Math.min(LINES.most, replicasOf(sheet, row) + 1);
-  const lines = Math.max(LINES.least, fits ? Math.min(wanted, linesIn(spare)) : 0);
+  const replicas = replicasOf(sheet, row);
+  const least = fits || isSnug ? LINES.least : clamp(replicas, 2, LINES.least);
+  const lines = fits && count === 1 ? clamp(Math.min(replicas + 1, linesIn(spare)), least, LINES.most) : least;
   const left = count > 1 || isSnug ? 0 : spare - cardHeight(lines) - (PODS.roomy - PODS.alone);
   const air = LEAST_AIR + clamp(left / 6, 0, px(SPACE[8]));
   const hasCards = width >= cardWidth + 2 * CARD.margin;

@@ -132,7 +132,7 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   // On a steady map, the chain of steps has a place of its own.
   const needs = parts.has('chain') && !roomAround(sheet.focus).isSteady ? LEAST_CORNER : 0;
   const end = wanted < centre(room).x ? room.x : right(room);
-  const x = leaves(placeAt(wanted)) >= needs ? placeAt(wanted) : placeAt(end);
+  const x = leaves(placeAt(wanted)) >= needs || leaves(placeAt(end)) < needs ? placeAt(wanted) : placeAt(end);
   const laneY = bottom(room) - LANE / 2;
   const chipY = bottom(room) - LANE - RECORD + 1;
   const y = Math.max(room.y, (hasEntrances(sheet, contents) ? chipY : laneY - LANE) - headHeight(small) - 14);

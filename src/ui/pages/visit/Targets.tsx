@@ -62,4 +62,4 @@ export function Targets({
 }
 
 export const descriptionOf = (boxes: readonly Box[]): string =>
-  TEXT.picture(boxes.flatMap(({ id, label }) => (/^(users|node\/|rule-card)/.test(id) && label) || []).join('. '));
+  TEXT.picture(boxes.flatMap(({ id, label }) => (/^(users|node\/|rule-card$)/.test(id) && label) || []).join('. '));
