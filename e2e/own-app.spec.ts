@@ -65,7 +65,7 @@ test(
     await expect(page.locator('.cm-line.linked', { hasText: 'name: web' }).first()).toBeVisible();
 
     await part('users/button').click();
-    await kept(page, 'followsCalls');
+    await kept(page, '"act":"ask"');
     await advance(page, 10);
     await expect(part('Deployment/default/web')).toHaveAccessibleName(like('apps-view.call.assumed'));
     await db.click();

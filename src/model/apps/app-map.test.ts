@@ -255,11 +255,11 @@ it.each<[Options, number]>([
   expect(possibleCallsOf(storeWith(objects, app('db')), objects[0] as KubernetesObject)).toHaveLength(count);
 });
 
-it('a call that saved runs do not make needs a switch, and never replaces one that they make', () => {
+it('a variable that seldom names another app gives a call, but never replaces a plainer one', () => {
   const callsWith = (env: Record<string, string>): unknown[] =>
-    mapOf(app('web', { env }), app('api')).calls.map(({ needsSwitch }) => needsSwitch);
-  expect(callsWith({ IMAGE_URL: 'http://api' })).toEqual([true]);
-  expect(callsWith({ IMAGE_URL: 'http://api', API_URL: 'http://api' })).toEqual([undefined]);
+    mapOf(app('web', { env }), app('api')).calls.map(({ source }) => source.text);
+  expect(callsWith({ IMAGE_URL: 'http://api' })).toEqual(['IMAGE_URL=http://api']);
+  expect(callsWith({ IMAGE_URL: 'http://api', API_URL: 'http://api' })).toEqual(['API_URL=http://api']);
 });
 
 it('a database that is given all of the app’s variables calls nothing', () => {

@@ -32,7 +32,6 @@ export interface InferredCall {
   readonly scheme?: string;
   readonly isPassedOn?: Mention['isPassedOn'];
   readonly isBareWord?: Mention['isBareWord'];
-  readonly needsSwitch?: Mention['needsSwitch'];
   readonly isUsed?: Mention['isUsed'];
   /** No Service has the name, and only its form and its use say that it is an address. Drills leave it out. */
   readonly isLikely?: true;
@@ -82,15 +81,14 @@ export function callsAmong(
   const likely: InferredCall[] = [];
   const servers = operatedIn(store);
   const all = [...hosts, ...byOwnSecrets(workload, servers)];
-  const isNamedWithoutSwitch = (service: string): boolean =>
-    all.some((one) => !one.needsSwitch && serviceNamed(store, one.host, namespace)?.join() === service);
-  for (const { isCertain, mayBeLogin, hasFormOfAddress, ...call } of all) {
+  const isNamedPlainly = (service: string): boolean =>
+    all.some((one) => !one.isSecondChoice && serviceNamed(store, one.host, namespace)?.join() === service);
+  for (const { isCertain, mayBeLogin, hasFormOfAddress, isSecondChoice, ...call } of all) {
     const named = serviceNamed(store, call.host, namespace);
     if (named === undefined || hidden.includes(named.join()) || calls.has(call.host)) continue;
-    if (call.needsSwitch && isNamedWithoutSwitch(named.join())) continue;
+    if (isSecondChoice && isNamedPlainly(named.join())) continue;
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLacking(found, one)?.length === 0);
-    const needsSwitch = found && [workload, owner].some((one) => isOffInSavedRuns(found, one));
     const isOwnName = owner.metadata.name === call.host;
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
@@ -109,7 +107,7 @@ export function callsAmong(
     if (server && (found || isCertain || call.port || call.host !== server.metadata.name))
       calls.set(call.host, { service, exists: found !== undefined, isOperated: true, ...call });
     else if (found ? !isOwn : isExpected && !isOwnName && !isOptional(store, named[1], call.source))
-      calls.set(call.host, { service, exists: found !== undefined, ...(needsSwitch && { needsSwitch }), ...call });
+      calls.set(call.host, { service, exists: found !== undefined, ...call });
     else if (
       !found &&
       hasFormOfAddress &&
@@ -122,12 +120,6 @@ export function callsAmong(
   for (const call of likely) if (!calls.has(call.host)) calls.set(call.host, call);
   return [...calls.values()];
 }
-
-/** Saved runs do not list their calls, and have to replay without these. No arrow and no drill depends on this. */
-const isOffInSavedRuns = (service: Service, caller: KubernetesObject): boolean =>
-  labelsLacking(service, caller)?.every((name) =>
-    /role$|master|primary|leader|active|standby/im.test(`${name}\n${service.spec.selector?.[name]}`),
-  ) === true;
 
 export type NamedHost = Mention & Pick<InferredCall, 'source'>;
 

@@ -1,6 +1,6 @@
 /**
- * Finds what may be a host name in a variable, a command line or a file. Saved runs replay with the hosts that it finds,
- * so any further one needs a switch. A drill asks about those that it passes over (see possible-calls.ts).
+ * Finds what may be a host name in a variable, a command line or a file. A drill asks about the words that it passes
+ * over (see possible-calls.ts).
  */
 
 export const withoutComments = (text: string): string =>
@@ -19,8 +19,8 @@ export interface Mention {
   readonly isBareWord?: true;
   /** It stands where a URL may have its credentials. */
   readonly mayBeLogin?: boolean;
-  /** Saved runs replay without this call, so requests follow it only if `UsersSpec.callSwitches` says so. */
-  readonly needsSwitch?: true;
+  /** Its variable, such as `IMAGE_URL`, seldom names another app. Any other mention of the same Service goes first. */
+  readonly isSecondChoice?: true;
   /** It is probably an address even if no Service has that name. */
   readonly hasFormOfAddress?: true;
   /** The program connects to it, so it is no example, although it is in a file. */
@@ -107,8 +107,8 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const before = value.slice(Math.max(0, index - CONTEXT), index);
     const [host = '', digits] = word.replace(OF_RECORD, '').split(':');
     const purpose = isVariable ? purposeOf(name, host) : '';
-    const needsSwitch = NAMES_NO_PEER.test(purpose);
-    if (needsSwitch && !ENDS_AS_ADDRESS.test(purpose)) continue;
+    const isSecondChoice = NAMES_NO_PEER.test(purpose);
+    if (isSecondChoice && !ENDS_AS_ADDRESS.test(purpose)) continue;
     if (CREDENTIALS.test(value.slice(index, index + CONTEXT))) continue;
     // A name that goes on with a variable is not known.
     if ((value[index + word.length] === '$' && !digits) || /[)}]$/.test(before)) continue;
@@ -136,7 +136,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isOfServer =
       (isWhole && NAMES_A_SERVER.test(purpose)) || (isArgument && NAMES_A_SERVER.test(flagBefore(before)));
     const hasPort = port !== undefined && (isWhole || isArgument);
-    const hasFormOfAddress = isUsed || ((isOfServer || hasPort) && isComplete && !needsSwitch && !NO_NAME.test(host));
+    const hasFormOfAddress = isUsed || ((isOfServer || hasPort) && isComplete && !isSecondChoice && !NO_NAME.test(host));
     if (isAddress || isLikely || isArgument)
       yield {
         host,
@@ -144,7 +144,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
         isCertain,
         mayBeLogin: before.endsWith('://') && !isSpelledOut,
         ...(isComplete && { scheme }),
-        ...(needsSwitch && { needsSwitch }),
+        ...(isSecondChoice && { isSecondChoice }),
         ...(hasFormOfAddress && { hasFormOfAddress }),
         ...(isUsed && { isUsed }),
         ...(!isAddress && (isWhole || !isLikely) && { isBareWord: true }),

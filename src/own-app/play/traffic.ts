@@ -28,13 +28,13 @@ export function startUsers(
 ): ReadonlyMap<string, string> {
   const used = entrances.filter(({ isUsed }) => isUsed);
   const known = knownOf(actor.cluster, workloadsIn(actor.cluster));
-  const switchedOn = known.calls.filter(({ needsSwitch, exists, isOperated }) => needsSwitch && exists && !isOperated);
+  // An address that leads nowhere needs no switch: it is called only if it has replaced one that worked.
+  const idle = [...idleCallsOf(actor.cluster, known)].filter((id) => objectAt(actor.cluster, id.split('>')[1] ?? ''));
   const callSwitches = {
-    ...Object.fromEntries(switchedOn.map(({ from, service }) => [callId(from, service), true])),
     ...switchedOff(
       calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
     ),
-    ...switchedOff(idleCallsOf(actor.cluster, known)),
+    ...switchedOff(idle),
   };
   const closed = used.filter(({ service }) => denied?.includes(service));
   for (const { service } of closed) actor.act(admitting(actor.cluster, service));

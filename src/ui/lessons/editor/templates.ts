@@ -53,7 +53,7 @@ function resetIn({ stops }: Lesson): readonly Step[] {
 }
 
 export const newLessonText = (): string =>
-  `${compactYaml({ lesson: 2, title: sample.title, cluster: { version: CURRENT_VERSION, workers: 3, followsCalls: true } })}stops:\n${textOfStop(STOPS.command).replace(/^(?=.)/gm, '  ')}`;
+  `${compactYaml({ lesson: 2, title: sample.title, cluster: { version: CURRENT_VERSION, workers: 3 } })}stops:\n${textOfStop(STOPS.command).replace(/^(?=.)/gm, '  ')}`;
 
 /** Whether a lesson has nothing but the sample stop that it began with, which students should not get. */
 export const hasOnlySample = ({ stops }: Lesson): boolean => JSON.stringify(stops) === JSON.stringify([STOPS.command]);
