@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from '@playwright/test';
@@ -17,6 +18,12 @@ export function deploy(folder: string, version: string): void {
     if (!/\.(js|html)$/.test(file)) writeFileSync(target, bytes);
     else writeFileSync(target, renamed(String(bytes)).replace('self.BUILD = {"id":"', `$&${version}`));
   }
+}
+
+/** Builds Orrery once more into a folder, which takes a minute or two. Every script has another name than in dist/. */
+export function buildNext(folder: string): void {
+  const options = ['--config', 'e2e/next-build.config.ts', '--outDir', folder, '--emptyOutDir', '--logLevel', 'error'];
+  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', ...options], { stdio: 'inherit' });
 }
 
 /** A host with the deployment `a` of the built page, in a folder of the running test. */

@@ -1,9 +1,8 @@
 import { expect, type Page, test } from '@playwright/test';
 import { chooseInShareMenu } from './acts.ts';
-import { deploy, deployedSite } from './deploy.ts';
 import { openTerminal } from './dock.ts';
 import { findings } from './findings.ts';
-import { asReturning, deployWeb, typeLine, webService } from './free-play.ts';
+import { deployWeb, typeLine, webService } from './free-play.ts';
 import { button, commandLine, node, terminalOutput } from './locators.ts';
 import { pattern, say } from './words.ts';
 
@@ -68,22 +67,6 @@ test('a script that does not arrive costs its own part, and is loaded by a retry
   await expect(terminalOutput(page)).toContainText('deployment.apps/web');
   await expect(failure(page)).toHaveCount(0);
   expect(errors).toEqual([]);
-});
-
-test('after a new deployment the page offers a reload, which brings the run back', { tag: '@long' }, async ({
-  page,
-}) => {
-  const { folder, host } = await deployedSite();
-  await asReturning(page);
-  await page.goto(host.url);
-  await deployAndRest(page);
-  deploy(folder, 'b');
-  await page.keyboard.press('n');
-  await Promise.all([page.waitForEvent('load'), button(page, say('failures.reload')).click()]);
-  await expect(webService(page)).toBeVisible();
-  await page.keyboard.press('n');
-  await expect(page.getByRole('dialog', { name: say('app/new-cluster.newCluster') })).toBeVisible();
-  host.close();
 });
 
 test('a part that throws says so in its own place, and works after a retry', async ({ page }) => {

@@ -65,16 +65,22 @@ test('with its server gone the page opens again, and a reload brings cluster and
   ).toBeVisible();
 });
 
-test('a lesson that was opened in German opens in German without its server', { tag: '@long' }, async ({ page }) => {
-  const host = await someHost();
+test('without its server, a lesson that was opened opens in its language, and another says that it cannot', async ({
+  page,
+}) => {
+  const host = await someHost('/', { dropsHtml: true });
   await page.goto(`${host.url}learn/first-pod.html?lang=de#1`);
   const terminal = page.getByLabel(say('terminal.input', {}, 'de'));
   await terminal.waitFor();
   await untilKept(page, host);
   host.close();
-  await page.goto(`${host.url}learn/first-pod.html#1`);
-  await terminal.fill('kubectl get nodes');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  await page.goto(new URL(UNUSED, host.url).href);
+  await expect(page.getByRole('heading', { name: say('offline.notKept.title', {}, 'de') })).toBeVisible();
+  for (const name of ['first-pod', 'first-pod.html?again']) {
+    await page.goto(`${host.url}learn/${name}#1`);
+    await terminal.fill('kubectl get nodes');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  }
 });
 
 test('the whole copy says that it has failed, and then that it is ready, and has no other language', {

@@ -14,6 +14,8 @@ export interface SomeHost {
   readonly missing: readonly string[];
   /** The paths that it has answered. */
   readonly sent: readonly string[];
+  /** Serves another folder from now on. */
+  deploy(folder: string): void;
   close(): void;
 }
 
@@ -25,14 +27,16 @@ interface Hosting {
   readonly port?: number;
   /** Like a CDN for npm packages, it allows every origin, and serves HTML as plain text. */
   readonly isCdn?: boolean;
+  /** Like Cloudflare Pages, it redirects `a.html` to `a`, and serves the page there. */
+  readonly dropsHtml?: boolean;
 }
 
 /** A web server as somebody has it: the built page below a path, or pages of their own, with the headers they like. */
 export async function someHost(
   path = '/',
-  { headers = {}, pages = {}, folder = 'dist', port: wanted = 0, isCdn = false }: Hosting = {},
+  { headers = {}, pages = {}, folder = 'dist', port: wanted = 0, isCdn = false, dropsHtml = false }: Hosting = {},
 ): Promise<SomeHost> {
-  const answer = filesOf(folder);
+  let answer = filesOf(folder);
   const missing: string[] = [];
   const sent: string[] = [];
   const server = createServer((request, response) => {
@@ -51,6 +55,11 @@ export async function someHost(
     // What is outside the path is not there.
     request.url = asked.startsWith(path) ? `/${asked.slice(path.length)}` : '/nothing';
     const file = join(folder, request.url.replace(/\?.*/, ''));
+    if (dropsHtml && file.endsWith('.html')) {
+      response.writeHead(308, { location: asked.replace(/(index)?\.html/, '') }).end();
+      return;
+    }
+    if (dropsHtml && existsSync(`${file}.html`)) request.url = request.url.replace(/\?|$/, '.html$&');
     if (isCdn && file.endsWith('.html') && existsSync(file))
       response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(readFileSync(file));
     else answer(request, response);
@@ -63,6 +72,9 @@ export async function someHost(
     url: `http://127.0.0.1:${port}${path}`,
     missing,
     sent,
+    deploy: (next) => {
+      answer = filesOf(next);
+    },
     close: () => {
       server.closeAllConnections();
       server.close();

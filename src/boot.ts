@@ -1,5 +1,6 @@
 /** Starts a page's own script once the reader's language is there: modules take their words when they load. */
 import { isServerNear, startEngineEarly } from './client/early-engine.ts';
+import { isPageOutdated, wasReloaded } from './loading/updates.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { asksForShop, expectedOfFullPage, expectedOfLessonPage } from './ui/kit/expected-start.ts';
 import { isFirstVisit, keepTourInHistory } from './ui/kit/first-visit.ts';
@@ -86,13 +87,18 @@ function run(src: string): Promise<boolean> {
 }
 
 /** In English: what translates the page is among the scripts that are missing. */
-function reportFailure(): void {
+async function reportFailure(): Promise<void> {
+  // A cache may have kept this page for longer than the server has kept its scripts.
+  const isOutdated = await isPageOutdated();
+  if (isOutdated && !wasReloaded()) return location.reload();
   const retry = Object.assign(document.createElement('button'), { onclick: () => location.reload() });
   retry.append('Try again');
   const notice = Object.assign(document.createElement('p'), { id: 'not-started', role: 'alert' });
   const isFile = location.protocol === 'file:';
   if (isFile)
     notice.append('This page needs a web server. Without one, open ', linkToSingleFile(), ', which has all of Orrery.');
+  else if (isOutdated) notice.append('A new version of Orrery has been published. ', retry);
+  else if (!navigator.onLine) notice.append('You are offline, and this page has not been downloaded yet. ', retry);
   else notice.append('Orrery could not be loaded; check your connection. ', retry);
   for (const replaced of document.querySelectorAll('.welcome, #not-started')) replaced.remove();
   document.getElementById('root')?.prepend(notice);

@@ -15,6 +15,7 @@ import { partScripts } from './part-scripts.ts';
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   player: inParts(classic('src/ui/pages/embed/player/embed-player.ts'), 'assets/[name].embed-[hash].js'),
   embed: classic('embed.html'),
+  embedBuild: classic('src/ui/pages/embed/frame/build-check.ts', 'embed-build.js'),
   lab: classic('src/ui/pages/lab/site/lab.ts', 'lab.js'),
   labDock: classic('src/ui/pages/lab/site/lab-dock.ts', 'lab-dock.js'),
   labSettings: classic('src/ui/pages/lab/site/lab-settings.ts', 'lab-settings.js'),
@@ -84,8 +85,11 @@ export function withoutCors(): Plugin {
       if (this.environment.name === 'embed') frameStyles = files.filter((file) => file.endsWith('.css'));
     },
     transform: {
-      filter: { id: /\/lab\/site\/frame\.ts$/ },
-      handler: (code) => code.replace(/\bLAB_FILES(?=\.)/, JSON.stringify([...frameStyles, ...player])),
+      filter: { id: /\/(lab\/site\/frame|embed\/frame\/build-check)\.ts$/ },
+      handler: (code) =>
+        code
+          .replace(/\bLAB_FILES(?=\.)/, JSON.stringify([...frameStyles, ...player]))
+          .replace(/\bPLAYER_FILES(?=\.)/, JSON.stringify(player)),
     },
     transformIndexHtml: {
       order: 'post',
@@ -96,7 +100,13 @@ export function withoutCors(): Plugin {
           return withBoot(plain, ` data-engine="${engineIn(bundle)}"${later}`);
         }
         const attrs = { name: 'orrery-player', content: player.join(' '), 'data-engine': playersEngine };
-        return { html: plain.replace('type="module"', 'defer'), tags: [{ tag: 'meta', attrs, injectTo: 'head' }] };
+        return {
+          html: plain.replace('type="module"', 'defer'),
+          tags: [
+            { tag: 'meta', attrs, injectTo: 'head' },
+            { tag: 'script', attrs: { defer: true, src: './embed-build.js' }, injectTo: 'body' },
+          ],
+        };
       },
     },
   };

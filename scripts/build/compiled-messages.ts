@@ -97,8 +97,8 @@ function figureScripts(translation: Translation): Record<'figure' | 'engine', st
   };
   return {
     figure: asciiOnly(`(globalThis.orreryFigureWords??={}).${code}=${JSON.stringify(words)};`),
-    // The engine looks for its parts in `../assets/`, which is the same folder from here.
-    engine: `importScripts(...["${code}.js","../figures/engine.js"].map(path=>new URL(path,self.engineUrl??location.href)));`,
+    // The engine looks for its parts in `../assets/`, which is the same folder from here. A query passes caches.
+    engine: `{const own=new URL(self.engineUrl??location.href);importScripts(...["${code}.js","../figures/engine.js"].map(path=>new URL(path+own.search,own)))}`,
   };
 }
 

@@ -1,4 +1,5 @@
 import { untilStarted } from '../loading/part-scripts.ts';
+import { ENGINE_MISSING } from '../loading/updates.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import engineUrl from '../worker/engine.worker.ts?worker&url';
 import { joinPieces, type Piece } from '../worker/frames/frame-pieces.ts';
@@ -38,6 +39,7 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
 
   const attempt = ([way, ...others]: readonly Way[], reason: string): void => {
     if (way === undefined) {
+      tellPageOfMissing();
       missing(reason);
       return;
     }
@@ -46,6 +48,7 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
       const opened = way(
         (message) => {
           said = undefined;
+          if (message.type === 'scriptMissing') tellPageOfMissing();
           if (message.type !== 'alive') hear(message);
         },
         (why) => {
@@ -75,6 +78,9 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
     },
   };
 }
+
+/** Whichever of the page's engines it is, the page can then say if a deploy is the reason. */
+const tellPageOfMissing = (): void => void globalThis.dispatchEvent?.(new Event(ENGINE_MISSING));
 
 function inWorker(addressOf: () => string): Way {
   return (hear, fail) => {

@@ -3,6 +3,7 @@
 import type { FigureEngineScope, FromFigureWorker } from '../figures/figure.worker.ts';
 import type { Job, Results } from '../figures/jobs.ts';
 import { untilStarted } from '../loading/part-scripts.ts';
+import { uncached } from '../loading/updates.ts';
 import type { FigureMistake } from '../model/figures/figure.ts';
 import { workerAddresses } from './worker-addresses.ts';
 
@@ -17,9 +18,14 @@ export class FigureMistakes extends Error {
   }
 }
 
-/** Beside the script that this is a part of. */
-const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElement).src).href;
-const languageScript = (name: string): string => new URL(`../languages/${name}.js`, workerUrl).href;
+/** The engine's scripts do not arrive. */
+export class EngineMissing extends Error {}
+
+const ownUrl = (document.currentScript as HTMLScriptElement).src;
+/** The engine's first script names the others, so after a deploy it has to be fetched past every cache. */
+let query = '';
+const engineScript = (): string => new URL(`engine.js${query}`, ownUrl).href;
+const languageScript = (name: string): string => new URL(`../languages/${name}.js${query}`, ownUrl).href;
 
 /** The worker takes about 90 MB, and gives them back when it has had nothing to do for so long. */
 const IDLE_MS = 500;
@@ -69,16 +75,28 @@ async function anywhere(job: Job): Promise<FromFigureWorker> {
   let page: Page | undefined = lang ? frames[lang] : window;
   for (const address of page?.orreryReplyTo
     ? []
-    : workerAddresses(lang ? languageScript(`${lang}-engine`) : workerUrl)) {
+    : workerAddresses(lang ? languageScript(`${lang}-engine`) : engineScript())) {
     const reply = await inWorker(job, address).catch(() => undefined);
     if (reply !== undefined) return reply;
   }
   page ??= await frameIn(lang as string);
   if (page.orreryReplyTo === undefined) {
-    await runIn(page, workerUrl);
+    await runIn(page, engineScript());
     await untilStarted('orreryFigure', page);
   }
   return (await page.orreryReplyTo?.(job)) as FromFigureWorker;
+}
+
+/** If a script is missing, the host may have deployed another build. The job is then done by that one's engine. */
+async function inLatestEngine(job: Job): Promise<Exclude<FromFigureWorker, { missing: true }>> {
+  for (let attempts = 0; attempts < 2; attempts++) {
+    const reply = await anywhere(job).catch(() => undefined);
+    if (reply !== undefined && !('missing' in reply)) return reply;
+    endWorker();
+    for (const page of [window as Page, ...Object.values(frames)]) page.orreryReplyTo = undefined;
+    query = uncached('');
+  }
+  throw new EngineMissing();
 }
 
 /** A translation is a global variable, so each gets a window of its own. */
@@ -105,7 +123,7 @@ export function ask<Want extends keyof Results>(
   const answer = queue.then(async () => {
     if (!isWanted()) return undefined;
     clearTimeout(idle);
-    const reply = await anywhere(job);
+    const reply = await inLatestEngine(job);
     const isInUse = job.value !== undefined || Boolean(job.moves?.length);
     if (job.order) keptUntil = performance.now() + IDLE_LIVE_MS;
     idle = setTimeout(endWorker, Math.max(keptUntil - performance.now(), isInUse ? IDLE_IN_USE_MS : IDLE_MS));

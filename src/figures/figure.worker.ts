@@ -5,23 +5,31 @@ import { type Job, type Reply, replyTo } from './jobs.ts';
 
 export interface FigureEngineScope {
   /** Left in a page in which no worker can start. */
-  orreryReplyTo?: typeof replyTo;
+  orreryReplyTo?: typeof answer;
 }
 
-export type FromFigureWorker = Reply | { readonly failure: string };
+/** `missing`: one of the engine's scripts has not arrived. */
+export type FromFigureWorker = Reply | { readonly failure: string } | { readonly missing: true };
 
-allowParts('orreryFigure');
+let hasMissedScript = false;
 
-if ('document' in self) (self as FigureEngineScope).orreryReplyTo = replyTo;
+allowParts('orreryFigure', () => {
+  hasMissedScript = true;
+  throw new Error('A script of the engine could not be loaded.');
+});
+
+async function answer(job: Job): Promise<FromFigureWorker> {
+  hasMissedScript = false;
+  const reply = await replyTo(job).catch((error) => ({ failure: String(error?.message ?? error) }));
+  return hasMissedScript && !('result' in reply) ? { missing: true } : reply;
+}
+
+if ('document' in self) (self as FigureEngineScope).orreryReplyTo = answer;
 else {
   loadMissingPartsWith((name) => {
     const code = importPartNow('orreryFigure', name)?.default;
     if (code !== undefined) addPart(name, code);
   });
   const scope = self as unknown as { onmessage(event: { data: Job }): void; postMessage(said: FromFigureWorker): void };
-  scope.onmessage = ({ data }) =>
-    void replyTo(data).then(
-      (reply) => scope.postMessage(reply),
-      (error) => scope.postMessage({ failure: String(error?.message ?? error) }),
-    );
+  scope.onmessage = ({ data }) => void answer(data).then((reply) => scope.postMessage(reply));
 }

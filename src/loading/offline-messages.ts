@@ -2,8 +2,13 @@
 export type OfflineRequest =
   /** The addresses of files that the page has loaded, perhaps before the service worker was there. */
   | { readonly keep: 'used'; readonly language: string; readonly addresses: readonly string[] }
+  /** What to say of a page that is not in the copy. */
+  | { readonly keep: 'words'; readonly words: NotKeptWords }
   /** The answers go to the message's port: `working` at once, and later one of the others. */
   | { readonly keep: 'whole'; readonly language: string };
+
+/** `tag` is that of their language. */
+export type NotKeptWords = Readonly<Record<'title' | 'text' | 'retry' | 'home' | 'tag', string>>;
 
 export type OfflineAnswer = 'working' | 'already' | 'ready' | 'failed';
 

@@ -2,6 +2,7 @@
  * Turns a lesson of format 1 into one of today's format. Format 1 guessed some things from a lesson's sentences. These
  * guesses run here, once and on the author's own wording, and their results become the fields that say the same today.
  */
+import { withExercises } from '../format/exercises.ts';
 import type { Homework } from '../format/homework.ts';
 import type { Lesson, Stop, Task } from '../format/lesson.ts';
 import { withStrictConditions } from '../format/strict-marking.ts';
@@ -24,7 +25,8 @@ const readsTypedText = (lesson: Lesson): boolean =>
   isOld(lesson) || conditionsIn(lesson.stops).some((condition) => 'literal' in condition);
 
 /** For a file as its author has written it. It keeps its signature, by which its hand-ins find it. */
-export function upgradedFile(lesson: Lesson): Lesson {
+export function upgradedFile(written: Lesson): Lesson {
+  const lesson = withoutRules(written);
   if (!readsTypedText(lesson)) return lesson;
   const worded = isOld(lesson) ? withConditionsAsWorded(lesson) : lesson;
   const converted = upgraded(withOwnCommandsCounted(worded));
@@ -35,7 +37,8 @@ export function upgradedFile(lesson: Lesson): Lesson {
 
 /** For the lesson in a link. Without the solutions, it cannot be told which conditions of format 1 should be strict. */
 export function upgradedHomework(homework: Homework): Homework {
-  const counted = readsTypedText(homework.lesson) ? withOwnCommandsCounted(homework.lesson) : homework.lesson;
+  const lesson = withoutRules(homework.lesson);
+  const counted = readsTypedText(lesson) ? withOwnCommandsCounted(lesson) : lesson;
   return { ...homework, lesson: isOld(counted) ? upgraded(counted) : withStrictConditions(counted) };
 }
 
@@ -44,6 +47,13 @@ export function upgraded(lesson: Lesson): Lesson {
   if (!isOld(lesson)) return lesson;
   const declared = withAssumptions(withTold(withFilesListed(lesson)));
   return { ...declared, lesson: 2, stops: declared.stops.map(withTypedTasks) };
+}
+
+/** `rules` and `marking` chose among several ways of marking. */
+function withoutRules(lesson: Lesson): Lesson {
+  const plain = <Part extends object>(part: Part): Part =>
+    Object.fromEntries(Object.entries(part).filter(([name]) => name !== 'rules' && name !== 'marking')) as Part;
+  return { ...plain(lesson), stops: lesson.stops.map((stop) => withExercises(stop, plain)) };
 }
 
 /** A task that named a command was done in the terminal. */

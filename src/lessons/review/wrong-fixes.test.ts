@@ -89,7 +89,7 @@ it.each(
     prepare: [prepare, 'sleep 10'],
     tasks: [Object.assign({ text: 'Repair api.' }, given, more)],
   });
-  const doubts = doubtsIn(stopWith({}));
+  const doubts = doubtsIn(stopWith({ lasts: false }));
   expect(passedIn(doubts)).toEqual(expect.arrayContaining(passed));
   const { tighter, additions = [] } = doubts[0] ?? {};
   const suggestion = load([tighter ? `until: ${tighter}` : '', ...additions].join('\n'));

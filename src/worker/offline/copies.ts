@@ -1,4 +1,5 @@
 /** The offline copies, one cache for each build. A copy holds the files that the reader has used, unless it is whole. */
+import type { NotKeptWords } from '../../loading/offline-messages.ts';
 import { languageOfFile } from '../../loading/translated-files.ts';
 
 export interface Build {
@@ -12,8 +13,9 @@ interface State {
   readonly wholeIn?: readonly string[];
 }
 
-/** Not a file of the site. */
+/** Not files of the site. */
 const STATE = 'offline-state.json';
+const WORDS = 'offline-words.json';
 /** The copies that releases up to d65f34aa made have no state. They are whole, and have these languages. */
 const RELEASED: State = { wholeIn: ['de', 'es'] };
 /** A page that the reader has used needs the scripts of its own build, until it is opened again with a network. */
@@ -61,6 +63,15 @@ export class Copies {
       const isSettled = (await stateOf(this.#own)).wholeIn && (await cache.match(file, { ignoreVary: true }));
       if (!isSettled) await cache.put(file, response);
     });
+  }
+
+  keepWords(words: NotKeptWords): Promise<void> {
+    return this.#write(WORDS, (cache) => cache.put(WORDS, Response.json(words)));
+  }
+
+  /** In the language of the last page that was open. */
+  async words(): Promise<NotKeptWords | undefined> {
+    return (await this.find(WORDS))?.json();
   }
 
   /** A whole copy follows the reader's language. */

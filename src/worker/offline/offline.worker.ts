@@ -3,6 +3,7 @@
 import type { OfflineAnswer, OfflineRequest } from '../../loading/offline-messages.ts';
 import { type Build, Copies, neverChanges } from './copies.ts';
 import { createFetchInTime } from './fetch-in-time.ts';
+import { notKeptPage } from './not-kept.ts';
 
 /** Written by the build: scripts/build/classic-scripts.ts. */
 declare const BUILD: Build;
@@ -22,17 +23,30 @@ worker.addEventListener('install', (event) => {
 worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
 worker.addEventListener('message', (event) => event.waitUntil(serve(event.data, event.ports[0])));
 worker.addEventListener('fetch', (event) => {
-  const file = fileAt(event.request.url);
+  const { request } = event;
+  if (request.method !== 'GET') return;
+  const file = fileAt(request.url);
   // A page of a newer build is served by this worker too, and asks for assets that this build does not have.
-  if (event.request.method === 'GET' && (neverChanges(file) || BUILD.files.includes(file)))
-    event.respondWith(answer(event, file));
+  const isOwn = neverChanges(file) || BUILD.files.includes(file);
+  if (request.mode === 'navigate') event.respondWith((isOwn ? answer(event, file) : fetch(request)).catch(explain));
+  else if (isOwn) event.respondWith(answer(event, file));
 });
 
-const fileAt = (address: string): string =>
-  address
+function fileAt(address: string): string {
+  const path = address
     .replace(/[?#].*/, '')
     .replace(/\/$/, '/index.html')
     .replace(scope, '');
+  // Some hosts, such as Cloudflare Pages, redirect `a.html` to `a`.
+  return BUILD.files.includes(`${path}.html`) ? `${path}.html` : path;
+}
+
+async function explain(): Promise<Response> {
+  const homes = ['learn/index.html', 'index.html'];
+  const kept = await Promise.all(homes.map((file) => copies.find(file)));
+  const home = homes.find((_, i) => kept[i] !== undefined);
+  return notKeptPage(await copies.words(), home && scope + home);
+}
 
 async function takeOver(): Promise<void> {
   const { installing, waiting } = worker.registration;
@@ -46,7 +60,8 @@ async function serve(request: OfflineRequest, port: MessagePort | undefined): Pr
   say('working');
   try {
     await begun;
-    if (request.keep === 'used') await copies.keepUsed(request.addresses.map(fileAt), request.language);
+    if (request.keep === 'words') await copies.keepWords(request.words);
+    else if (request.keep === 'used') await copies.keepUsed(request.addresses.map(fileAt), request.language);
     else say((await copies.makeWhole([request.language])) ? 'ready' : 'already');
   } catch {
     say('failed');

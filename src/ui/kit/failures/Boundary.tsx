@@ -2,7 +2,7 @@ import { Component, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../Button.tsx';
 import styles from './Boundary.module.css';
-import { missingScripts, retryScripts } from './missing-scripts.ts';
+import { missingScripts, reloadPage, retryScripts } from './missing-scripts.ts';
 import { TEXT } from './text.ts';
 
 interface Placement {
@@ -63,7 +63,7 @@ const countTelling = (change: number): void =>
   missingScripts.setState(({ partsTelling }) => ({ partsTelling: partsTelling + change }));
 
 function Waiting({ children, ...placement }: Placement & { readonly children: ReactNode }) {
-  const isMissing = useStore(missingScripts, ({ retries }) => retries.length > 0);
+  const isMissing = useStore(missingScripts, ({ retries, isChecking }) => retries.length > 0 && !isChecking);
   useLayoutEffect(() => {
     if (!isMissing) return;
     countTelling(1);
@@ -76,17 +76,19 @@ function Waiting({ children, ...placement }: Placement & { readonly children: Re
 export function MissingScriptNotice() {
   const isShown = useStore(
     missingScripts,
-    ({ retries, partsTelling, isDismissed }) => retries.length > 0 && partsTelling === 0 && !isDismissed,
+    ({ retries, isChecking, isOutdated, partsTelling, isDismissed }) =>
+      (isOutdated || (retries.length > 0 && !isChecking)) && partsTelling === 0 && !isDismissed,
   );
   return isShown && <NotLoaded isFloating onClose={dismiss} />;
 }
 
 function NotLoaded(placement: Placement) {
-  return useStore(missingScripts, (state) => state.needsReload) ? (
-    <Failure sentence={TEXT.needsReload} label={TEXT.reload} onRetry={() => location.reload()} {...placement} />
-  ) : (
-    <Failure sentence={TEXT.notLoaded} onRetry={retryScripts} {...placement} />
-  );
+  const { isOutdated, needsReload } = useStore(missingScripts);
+  if (isOutdated || needsReload) {
+    const sentence = isOutdated ? TEXT.updated : TEXT.needsReload;
+    return <Failure sentence={sentence} label={TEXT.reload} onRetry={reloadPage} {...placement} />;
+  }
+  return <Failure sentence={navigator.onLine ? TEXT.notLoaded : TEXT.offline} onRetry={retryScripts} {...placement} />;
 }
 
 /** For when the engine itself is missing or has stopped: only a reload starts another. */

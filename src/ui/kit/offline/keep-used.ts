@@ -1,6 +1,7 @@
+import english from '../../../languages/en/offline.json' with { type: 'json' };
 import { LOADED_CHANNEL, type OfflineRequest } from '../../../loading/offline-messages.ts';
 import { watchLoads } from '../../../loading/watch-loads.ts';
-import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
+import { catalogue, PAGE_TRANSLATION } from '../../../words/catalogue.ts';
 import { AFTER_MS, keepWholeOnceInstalled } from './installed.ts';
 
 /** Has the browser keep the files that the reader uses, and all of them once the page is installed as an app. */
@@ -36,6 +37,8 @@ export function ask(
 function reportLoads(registration: ServiceWorkerRegistration): void {
   const report = (addresses: readonly string[]): void =>
     ask(registration, { keep: 'used', language: PAGE_TRANSLATION.code, addresses });
+  const { title, text, retry, home } = catalogue('offline', english).notKept;
+  ask(registration, { keep: 'words', words: { title, text, retry, home, tag: document.documentElement.lang } });
   watchLoads(report);
   const engines = new BroadcastChannel(LOADED_CHANNEL);
   engines.onmessage = ({ data }) => Array.isArray(data) && report(data);

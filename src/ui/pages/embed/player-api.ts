@@ -1,5 +1,6 @@
 /** What the light frame and the player, which is a script of its own, know of each other. */
 
+import type { Updates } from '../../kit/failures/missing-scripts.ts';
 import type { EmbedOptions } from './options.ts';
 import type { Still } from './picture.ts';
 import type { Command, EmbedEvent } from './protocol.ts';
@@ -29,6 +30,7 @@ export interface Opening {
   tell(event: EmbedEvent): void;
   /** Called only for a large cluster, with how far it has come, from 0 to 1. */
   progress(done: number): void;
+  readonly updates: Updates;
 }
 
 /** Resolves when the stage is set; rejects with a sentence when the story cannot be shown. */
@@ -36,4 +38,6 @@ export type OpenPlayer = (opening: Opening) => Promise<Player>;
 
 export interface PlayerScope {
   openPlayer?: OpenPlayer;
+  /** Left by `embed-build.js`. */
+  orreryPlayerFiles?: string;
 }

@@ -1,4 +1,7 @@
-/** What a lab's script in the site's page, and the panel in its frame, know of each other. They share an origin. */
+/**
+ * What a lab's script in the site's page, and the panel in its frame, know of each other. They share an origin.
+ * After a deploy, an open page's script meets a newer panel, so the panel must not rely on new fields of `LabSite`.
+ */
 import type { Command } from '../../../labs/commands.ts';
 import type { ExcerptOffer, FileOffer } from '../../../labs/offers.ts';
 import type { Job } from '../../../labs/saved-lab.ts';
@@ -34,6 +37,8 @@ export interface LabSite {
   /** The panel no longer has the lab, so the next press has to open it anew. */
   lose(): void;
   reopen(copy?: string): void;
+  /** Whether the server has another build by now. `reopen` then opens that one. */
+  isOutdated?(): Promise<boolean>;
   /** How much of a saved lab has been replayed, from 0 to 1. */
   showProgress(share: number): void;
   close(): void;

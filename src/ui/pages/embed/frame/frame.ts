@@ -9,7 +9,7 @@ import { type FrameWords, frameWords } from '../poster/words.ts';
 import { type Command, heightFor } from '../protocol.ts';
 import { showAccent, showTheme } from './colours.ts';
 import { firstPicture, plainPicture } from './first-picture.ts';
-import { loadPlayer } from './load-player.ts';
+import { isPlayerOutdated, loadPlayer } from './load-player.ts';
 import { listenToPage, tellNeighbours, tellPage } from './page-line.ts';
 
 /** How much of the frame has to be on the screen for time to run in it. */
@@ -21,6 +21,8 @@ interface Rested {
   readonly isAsking?: boolean;
   readonly picture: Still;
   readonly bookmark?: Bookmark;
+  /** It has only left its build for a newer one, and goes on at once. */
+  readonly goesOn?: boolean;
 }
 
 /** Shows the still picture of an embed, and plays it when it is asked to. */
@@ -34,7 +36,9 @@ export async function openFrame(asked: EmbedOptions): Promise<void> {
   if (options.lang !== 'en') await loadFile(`./languages/${options.lang}-embed.js`).catch(() => {});
   try {
     if (options.yaml !== undefined) options = { ...options, lesson: await toPayload(options.yaml, 'lesson') };
-    new Frame(options, rested ?? { picture: await firstPicture(options) }).open(options.autoplay && !rested);
+    new Frame(options, rested ?? { picture: await firstPicture(options) }).open(
+      rested ? rested.goesOn === true : options.autoplay,
+    );
   } catch (error) {
     new Frame(options, { picture: plainPicture() }).open(false).fail(error);
   }
@@ -45,9 +49,9 @@ const restedName = (): string => `orrery ${location.href} `;
 
 function takeRested(): Rested | undefined {
   if (!window.name.startsWith(restedName())) return undefined;
-  const { picture, bookmark, isAsking, name } = JSON.parse(window.name.slice(restedName().length));
+  const { picture, bookmark, isAsking, goesOn, name } = JSON.parse(window.name.slice(restedName().length));
   window.name = name;
-  return { picture: readPicture(picture), bookmark, isAsking };
+  return { picture: readPicture(picture), bookmark, isAsking, goesOn };
 }
 
 class Frame {
@@ -118,7 +122,11 @@ class Frame {
 
   #withPlayer(use: (player: Player) => void): void {
     this.#starting ??= this.#start();
-    this.#starting.then(use, (error) => this.fail(error));
+    this.#starting.then(use, async (error) => {
+      // A cache may answer the reload with the same page again.
+      if (!this.#first.goesOn && (await isPlayerOutdated())) await this.#reload(true);
+      else this.fail(error);
+    });
   }
 
   async #start(): Promise<Player> {
@@ -133,6 +141,7 @@ class Frame {
       bookmark,
       tell: tellPage,
       progress: this.#poster.progress,
+      updates: { isOutdated: isPlayerOutdated, reload: () => void this.#reload(true) },
     });
     this.#poster.element.remove();
     this.#player = player;
@@ -145,8 +154,14 @@ class Frame {
   async #rest(since: number): Promise<void> {
     if (this.#starting === undefined || this.#since >= since) return;
     this.#starting = undefined;
+    await this.#reload(false);
+  }
+
+  async #reload(goesOn: boolean): Promise<void> {
     const place = (await this.#player?.place()) ?? this.#first;
-    window.name = restedName() + JSON.stringify({ ...place, isAsking: this.#isAsking, name: window.name });
+    // Several commands may have waited for the same player.
+    if (window.name.startsWith(restedName())) return;
+    window.name = restedName() + JSON.stringify({ ...place, isAsking: this.#isAsking, goesOn, name: window.name });
     location.reload();
   }
 

@@ -2,7 +2,7 @@ import { createRoot } from 'react-dom/client';
 import { createWorkerSource } from '../../../../client/client.ts';
 import type { Outcome } from '../../../../model/protocol/act.ts';
 import { readAct } from '../../../../model/runs/read-act.ts';
-import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
+import { retryScripts, updateWith, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { isExercise, SCENARIO_LAYERS } from '../../../lessons/guide/in-frame.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
@@ -32,6 +32,7 @@ export async function beforeRetry(): Promise<void> {
 export const openPlayer: OpenPlayer = async (opening) => {
   const { options, bookmark, tell } = opening;
   document.title = TEXT.pageTitle;
+  updateWith(opening.updates);
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());

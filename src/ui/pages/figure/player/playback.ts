@@ -1,6 +1,6 @@
 /** Plays a figure's film: one that the build or the worker has recorded, or that of a live run while it grows. */
 
-import { ask, FigureMistakes, type Job, renewWorker } from '../../../../client/figure-client.ts';
+import { ask, EngineMissing, FigureMistakes, type Job, renewWorker } from '../../../../client/figure-client.ts';
 import {
   type FigureControls,
   hasLoneButton,
@@ -278,8 +278,9 @@ export class Playback implements FigurePlayer, Stepped {
     this.#setPlaying(false);
     // The message covers the other controls, so this one is the way to try again.
     if (this.#view.controls?.again) this.#view.controls.again.ariaDisabled = 'false';
+    const { notLoaded, wrong } = this.#view.words;
     this.#view.fail(
-      `${this.#view.words.wrong}\n${(error as Error).message}`,
+      error instanceof EngineMissing ? notLoaded : `${wrong}\n${(error as Error).message}`,
       error instanceof FigureMistakes ? error.mistakes : undefined,
     );
   }

@@ -10,6 +10,7 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { openTerminal } from '../../../features/terminal/type-ahead.ts';
 import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { Backup } from '../../../kit/backup/backup.ts';
+import { missingScripts, updateWith } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { SessionContext } from '../../../session/context.ts';
@@ -89,8 +90,22 @@ export async function openLab(site: LabSite): Promise<void> {
       };
     },
   };
+  updateWith({
+    isOutdated: async () => (await site.isOutdated?.()) === true,
+    async reload() {
+      await keeping?.saveAct();
+      // Work that could not be saved exists only here.
+      const copy = lab.getState().unsaved === undefined ? undefined : await backup.text();
+      site.reopen(copy);
+    },
+  });
   const isTaken = when(lab, ({ stopped }) => stopped !== undefined).then(({ stopped }) => stopped);
-  const [problem] = await Promise.all([Promise.race([opening, isTaken, engineFails(session)]), loadPicture('map')]);
+  const [problem] = await Promise.all([
+    Promise.race([opening, isTaken, engineFails(session), scriptFails()]),
+    loadPicture('map'),
+  ]);
+  // The newer build may well open what this one cannot.
+  if (problem !== undefined && problem.why !== 'taken' && (await site.isOutdated?.())) return site.reopen(site.copy);
   stopShowing();
   createRoot(document.getElementById('root') as HTMLElement).render(
     <Page>
@@ -129,6 +144,12 @@ const engineFails = async ({ playback }: Session): Promise<never> => {
   const { missing, stopped } = await when(playback, (state) => (state.missing ?? state.stopped) !== undefined);
   throw new Error(missing ?? stopped);
 };
+
+/** Until the panel is drawn, only the site's page can say so. */
+async function scriptFails(): Promise<never> {
+  await when(missingScripts, ({ retries }) => retries.length > 0);
+  throw new Error('A script could not be loaded.');
+}
 
 /** Says why there is no cluster, if there is none. What was saved then stays as it is. */
 async function openCluster(session: Session, site: LabSite, kept: Kept | undefined): Promise<LabState['stopped']> {

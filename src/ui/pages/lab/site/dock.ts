@@ -1,4 +1,6 @@
 /** The box that holds the panel: beside the text, or a sheet at the bottom of a narrow window. */
+import { uncached } from '../../../../loading/updates.ts';
+import { loadFile } from '../../../kit/load-file.ts';
 import { store, stored } from '../../../kit/stored.ts';
 import type { LabSite } from '../api.ts';
 import rules from './dock.css?inline';
@@ -28,7 +30,12 @@ export interface DockScope {
   OrreryLabDock?: typeof Dock;
 }
 
+/** Loading `lab-dock.js` again replaces it. */
+const latest = (): typeof Dock => (window as DockScope).OrreryLabDock ?? Dock;
+
 export class Dock {
+  static readonly build = BUILD;
+  static readonly frameFor = frameFor;
   readonly element: HTMLElement;
   /** It lies over the frame while it has any content. */
   readonly #cover = element('div', { className: 'cover', role: 'status' });
@@ -37,6 +44,7 @@ export class Dock {
   readonly #options: LabOptions;
   readonly #words: SiteWords & DockWords;
   #frame: HTMLElement | undefined;
+  #build = BUILD;
   #size = 0;
 
   constructor(root: ShadowRoot, options: LabOptions, ofSite: SiteWords) {
@@ -75,12 +83,26 @@ export class Dock {
     this.layOut();
   }
 
-  /** Starts the panel anew, in a new frame. */
+  /** Starts the panel anew, in a new frame, and from the latest build that is known. */
   load(site: Omit<LabSite, 'build' | 'showProgress'>): void {
-    const whole: LabSite = { ...site, build: BUILD, showProgress: (share) => this.#showProgress(share) };
+    const { build, frameFor } = latest();
+    const isUpdate = build !== this.#build;
+    this.#build = build;
+    const isOutdated = async (): Promise<boolean> => {
+      await loadFile(uncached(`${site.home}lab-dock.js`)).catch(() => {});
+      return latest().build !== build;
+    };
+    const fail = async (error: unknown): Promise<void> => {
+      const frame = this.#frame;
+      const isNewer = await isOutdated();
+      if (frame !== this.#frame) return;
+      if (isNewer) this.load(site);
+      else site.fail(error);
+    };
+    const whole: LabSite = { ...site, build, isOutdated, fail, showProgress: (share) => this.#showProgress(share) };
     this.#frame?.remove();
     this.#frame = frameFor(whole, this.#options, this.#words.cluster);
-    this.#cover.replaceChildren(this.#words.starting);
+    this.#cover.replaceChildren(isUpdate ? this.#words.updated : this.#words.starting);
     this.element.prepend(this.#frame);
   }
 

@@ -24,6 +24,7 @@ export type SiteWords = typeof SITE_WORDS;
 export const DOCK_WORDS = {
   resize: 'Size of the panel',
   starting: 'Your cluster is starting…',
+  updated: 'Your cluster is starting in a new version of Orrery…',
   replaying: 'Your earlier steps are being replayed…',
   retry: 'Try again',
   close: 'Close',
