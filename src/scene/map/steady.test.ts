@@ -233,7 +233,10 @@ it('on a phone, both Deployments of three tiers have their ReplicaSet beside the
 });
 
 it('on a phone, a note about a dead node begins with "but" only after the status that it qualifies', () => {
-  const watched = running([{ name: 'shop', replicas: 3, service: 'NodePort' }]);
+  const watched = running([
+    { name: 'shop', replicas: 3, service: 'NodePort' },
+    { name: 'cache', service: 'none' },
+  ]);
   watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker2' });
   watched.cluster.advance(2_000);
   const headingAt = (width: number): string =>

@@ -23,7 +23,7 @@ export const ornament = (drawing: Drawing): Drawing => marksOf(drawing).map((mar
 export const isEssential = (mark: Mark): boolean => !('isOrnament' in mark);
 
 /** The width of an outline, unless a paint names another. */
-export const STROKE = 2.5;
+export const STROKE = 2;
 
 export type BoxPaint = Paint & Pick<RectMark, 'radius' | 'isSmooth'>;
 

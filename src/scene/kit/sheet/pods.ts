@@ -104,8 +104,8 @@ export function tile(at: Point, size: number, look: Tile): Drawing {
     word === undefined
       ? glyph(at, sign, size * 0.5, ink, size > 60 ? 1.7 : 2)
       : [
-          keepsGlyph && glyph(shifted(at, 0, -size * 0.19), sign, size * 0.38, ink),
-          text(shifted(at, 0, keepsGlyph ? size * 0.2 : 0), word, {
+          keepsGlyph && glyph(shifted(at, 0, -size * 0.15), sign, size * 0.38, ink, 1.8),
+          text(shifted(at, 0, keepsGlyph ? size * 0.23 : 0), word, {
             width: size - 6,
             size: BODY,
             colour: ink,

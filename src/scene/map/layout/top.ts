@@ -2,7 +2,7 @@
 
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { roomAround } from '../../kit/staging.ts';
+import { isFar, roomAround } from '../../kit/staging.ts';
 import { type Chip, entranceChip, silent } from '../contents/chips.ts';
 import type { Contents, Remark } from '../contents/index.ts';
 import { hasPods } from '../contents/rows.ts';
@@ -57,7 +57,7 @@ const lacksPipe = ({ focus }: Sheet, { way, users }: Contents): boolean =>
   !roomAround(focus).isSteady && way?.services.length === 0 && users?.spec.from?.startsWith('Pod/') === true;
 const hasEntrances = (sheet: Sheet, contents: Contents): boolean =>
   (contents.parts.has('entrances') && !lacksPipe(sheet, contents)) || Boolean(contents.way?.entrances.length);
-const isSmall = ({ isNarrow }: Sheet, isLow: boolean): boolean => isNarrow || isLow;
+const isSmall = ({ isNarrow, focus }: Sheet, isLow: boolean): boolean => isNarrow || isLow || isFar(focus);
 const topMargin = (isLow: boolean): number => (isLow ? 8 : 10);
 const headHeight = (small: boolean): number => (small ? 2 * LINE + 2 : 3 * LINE + 2);
 
