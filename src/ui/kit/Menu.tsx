@@ -200,7 +200,9 @@ const MARGIN_PX = 8;
 /** Moves what would stick out of the window to the side until it does not. */
 function keepInside(popup: HTMLElement | null): void {
   if (popup === null) return;
-  const { left, right } = popup.getBoundingClientRect();
+  const { left, right, top, bottom } = popup.getBoundingClientRect();
+  // Above the dock, a menu that opens upwards has less than the window's height.
+  if (top < MARGIN_PX) popup.style.setProperty('--menu-room', `${bottom - MARGIN_PX}px`);
   const over = Math.max(0, right + MARGIN_PX - document.documentElement.clientWidth);
   const by = Math.max(MARGIN_PX - left, -over);
   if (by !== 0) popup.style.transform = `translateX(${by}px)`;

@@ -22,7 +22,8 @@ interface SplitProps {
   readonly children: ReactNode;
 }
 
-const CLIPPED = { overflow: 'clip' } as const;
+/** A menu may open out of its pane. What scrolls does so by itself. */
+export const UNCLIPPED = { overflow: 'visible' } as const;
 
 /** Fills its parent with the children and a pane beside them, which the reader can resize by pointer or keys. */
 export function Split({ edge, pane, label, size, least, leastLeft, onResize, children }: SplitProps): ReactNode {
@@ -35,16 +36,16 @@ export function Split({ edge, pane, label, size, least, leastLeft, onResize, chi
     </Sized>
   );
   const rest = (
-    <Panel key="rest" id={`${id}-rest`} minSize={leastLeft} className={styles.panel} style={CLIPPED}>
+    <Panel key="rest" id={`${id}-rest`} minSize={leastLeft} className={styles.panel} style={UNCLIPPED}>
       {children}
     </Panel>
   );
-  // The pane is measured, and a key's change is in the document only with the next frame.
+  // What a key has changed can be measured only with the next frame.
   const report = (): void => (handle.current ? onResize?.(Math.round(handle.current.getSize().inPixels)) : undefined);
   return (
     <Group
       className={styles.group}
-      style={CLIPPED}
+      style={UNCLIPPED}
       orientation={edge === 'bottom' ? 'vertical' : 'horizontal'}
       onLayoutChanged={(_, { isUserInteraction }) => isUserInteraction && requestAnimationFrame(report)}
     >
@@ -68,7 +69,7 @@ function Sized({ id, handle, size, least, children }: SizedProps): ReactNode {
       minSize={least}
       groupResizeBehavior="preserve-pixel-size"
       className={styles.panel}
-      style={CLIPPED}
+      style={UNCLIPPED}
     >
       {children}
     </Panel>

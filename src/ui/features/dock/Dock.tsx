@@ -1,7 +1,7 @@
 /** The panes of the dock: those below the map, the editor beside it, and the single one of a phone. */
 import { Fragment, type ReactNode, useId, useState } from 'react';
 import { Group, type Layout, Panel } from 'react-resizable-panels';
-import { Line } from '../../kit/Split.tsx';
+import { Line, UNCLIPPED } from '../../kit/Split.tsx';
 import { MEDIUM, useMedia, WIDE } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { closeDock, closeTool } from '../../session/dock.ts';
@@ -53,13 +53,14 @@ function SplitPanes({ panes }: { readonly panes: readonly Tool[] }): ReactNode {
     preferences.setState({ paneShares: ids.map((one) => layout[one]?.toFixed(1)).join(' ') });
   return (
     <Group
+      style={UNCLIPPED}
       defaultLayout={shares}
       onLayoutChanged={(layout, { isUserInteraction }) => isUserInteraction && keep(layout)}
     >
       {panes.map((tool, place) => (
         <Fragment key={ids[place]}>
           {place > 0 && <Line label={TEXT.widthOf(TEXT.tools[panes[place - 1] ?? tool])} />}
-          <Panel id={ids[place]} minSize="18%">
+          <Panel id={ids[place]} minSize="18%" style={UNCLIPPED}>
             <Pane key={tool} tool={tool} start={<PaneName tool={tool} />} end={<Controls tool={tool} />} hasSlot />
           </Panel>
         </Fragment>

@@ -57,7 +57,7 @@ export function ToolBody({ tool, panelId }: Pick<PaneProps, 'tool' | 'panelId'>)
   const isTerminal = tool === 'terminal';
   return (
     <div ref={element} className={styles.body} data-dark={isTerminal || undefined} {...asPanel}>
-      <Boundary resetKey={tool} fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
+      <Boundary key={tool} fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
         <MayTakeFocus value={mayTakeFocus}>{Shown && <Shown />}</MayTakeFocus>
       </Boundary>
     </div>

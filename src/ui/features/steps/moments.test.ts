@@ -16,7 +16,7 @@ const beat = (from: number, more: Partial<Beat> = {}): Beat => ({
 it('begins a moment after each wait, and keeps the places of the steps in their story', () => {
   const meanwhile = { requests: 9, unanswered: 3 };
   const afterword = beat(7, { fact: { say: 'nothing-changed' } as Beat['fact'] });
-  const moments = momentsOf([beat(5), afterword, beat(45_000, { laterMs: 44_000, meanwhile }), beat(45_010)]);
+  const moments = momentsOf([beat(5), afterword, beat(1_000, { laterMs: 44_000, meanwhile }), beat(45_010)]);
   expect(moments.map(({ at, wait, steps }) => [at, wait, steps.map(({ place }) => place)])).toEqual([
     [5, undefined, [0]],
     [45_000, { ms: 44_000, requests: meanwhile }, [2, 3]],

@@ -25,7 +25,8 @@ export function momentsOf(beats: readonly Beat[]): Moment[] {
   const steps = beats.flatMap((beat, place) => (AFTERWORDS.has(beat.fact.say) ? [] : { place, beat }));
   const starts = steps.flatMap(({ beat }, index) => (index === 0 || beat.laterMs !== undefined ? { index, beat } : []));
   return starts.map(({ index, beat: { from, laterMs, meanwhile } }, i) => ({
-    at: from,
+    // A step begins with the wait before it.
+    at: from + (laterMs ?? 0),
     wait: laterMs === undefined ? undefined : { ms: laterMs, requests: meanwhile },
     steps: steps.slice(index, starts[i + 1]?.index),
   }));

@@ -4,7 +4,7 @@ import type { Beat } from '../../../model/protocol/story.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { chainStore, isWithheld } from '../../session/narration/chain.ts';
-import { useView } from '../../session/selectors.ts';
+import { useMirror, useView } from '../../session/selectors.ts';
 import { type Moment, momentsOf } from './moments.ts';
 
 export interface ToldSteps {
@@ -15,7 +15,7 @@ export interface ToldSteps {
 
 const NONE: readonly Beat[] = [];
 
-/** The steps of the present story that have been told. They stay when the reader goes back to one of them. */
+/** The steps of the present story that have happened. They stay when the reader goes back to one of them. */
 export function useSteps(): ToldSteps {
   const session = useSession();
   const { story, told, beat } = useStore(session.story);
@@ -23,7 +23,9 @@ export function useSteps(): ToldSteps {
   useStore(session.direction);
   useStore(diagnosisStore(session), ({ isSecret }) => isSecret);
   useView(({ staging }) => staging);
-  const now = { story: story?.id, count: (told?.beat ?? -1) + 1 };
+  // While the clock hurries to the result, steps happen without being told.
+  const happened = useMirror('now', ({ now }) => story?.beats.filter(({ to }) => to < now).length ?? 0);
+  const now = { story: story?.id, count: Math.max(happened, (told?.beat ?? -1) + 1) };
   const [furthest, setFurthest] = useState(now);
   if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
   const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
