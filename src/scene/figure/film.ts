@@ -1,7 +1,8 @@
 /** A figure's run as data, and its picture at any time. A player needs no engine for this. */
+
 import type { FigureLayout } from '../../model/figures/size.ts';
 import type { Run } from '../../model/runs/run.ts';
-import { BAD, ON_APP, SYSTEM_COLOUR } from '../kit/colours.ts';
+import { BAD, SURFACE, SYSTEM_COLOUR, strongOf } from '../kit/colours.ts';
 import { type Point, pathOf, pointAt, rect } from '../kit/geometry.ts';
 import type { Action, Box, PipeBead, Scene } from '../kit/scene.ts';
 import { disc } from '../kit/sheet/marks.ts';
@@ -132,8 +133,8 @@ export function sceneAt(film: Film, ms: number): Scene {
     if (taken.some(({ x, y }) => Math.hypot(x - at.x, y - at.y) < 2 * way.radius)) return [];
     taken.push(at);
     const colour = path.length - left < (way.undecided ?? 0) ? SYSTEM_COLOUR : way.colour;
-    const fill = isBad && left < RED_PIXELS ? BAD : colour;
-    return [disc(at, way.radius, { fill, stroke: ON_APP, strokeWidth: way.radius / 3.6 })];
+    const fill = isBad && left < RED_PIXELS ? BAD : strongOf(colour);
+    return [disc(at, way.radius, { fill, stroke: SURFACE, strokeWidth: way.radius / 3.6 })];
   });
   if (marks.length === 0) return scene;
   const beads: Box = { id: 'requests', layer: 'card', ...rect(0, 0, scene.width, scene.height), marks };

@@ -35,7 +35,7 @@ export const mix = (colour: Colour, percent: number, rest: Colour = SURFACE): Co
 
 /** The darker shade of an app's colour, for outlines and beads. An author's own colour has no token for it. */
 export const inkOf = (colour: Colour): Colour =>
-  colour.includes('var(--app-') ? colour.replaceAll(/var\(--app-\w+/g, '$&-ink') : mix(colour, 60, ON_APP);
+  colour.includes('var(--app-') ? colour.replaceAll(/var\(--app-\w+(?=\))/g, '$&-ink') : mix(colour, 60, ON_APP);
 
 /** A glyph on a tile of an app's colour. */
 export const deepOf = (colour: Colour): Colour => mix(inkOf(colour), 36, ON_APP);

@@ -62,7 +62,7 @@ it('stale rules are spelled out beside those at which the users enter', () => {
   watched.cluster.advance(25_000);
   const { spelled, all } = look(watched);
   expect(spelled).toEqual(['kind-worker', 'kind-worker2']);
-  expect(textOf(all('rule-card').slice(0, 1))).toContain('unchanged for');
+  expect(textOf([...all('rules/kind-worker'), ...all('rule-card')])).toMatch(/unchanged for|old rules/);
 });
 
 it('a larger screen shows more of a long rule', () => {

@@ -7,7 +7,7 @@ import type { ContainerName } from '../../../model/pictures/containers.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { namespaceFlagOf } from '../../../model/protocol/command-line.ts';
 import { sh } from '../../../model/text/shell-word.ts';
-import { INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../colours.ts';
+import { INK, inkOf, mix, OUTLINE, SOFT, SURFACE } from '../colours.ts';
 import { inset, type Point, type Rect } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { podLabel } from '../status.ts';
@@ -19,7 +19,7 @@ import { named, TITLE } from './type.ts';
 
 /** A tile that is cut open: its colour is left as a rim. */
 export const shell = (area: Rect, colour: Colour, rim: number): Drawing => [
-  box(area, { radius: 32, fill: colour, stroke: ON_APP }),
+  box(area, { radius: 32, fill: colour, stroke: inkOf(colour) }),
   box(inset(area, rim), { radius: 32 - rim, fill: mix(colour, 16) }),
 ];
 

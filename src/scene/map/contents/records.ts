@@ -213,12 +213,12 @@ export function* nodeCounts(all: readonly NodeStatus[]): Generator<ApiRecord[]> 
     yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.words ?? word}`)];
     yield [...others, ...each(({ name, word, silence }) => `${shortHost(name)} ${silence?.short ?? word}`)];
     yield each(({ name, word, silence }) => `${shortHost(name)} ${silence?.short ?? word}`);
-    yield each(({ name, word }) => `${shortHost(name)} ${word}`);
   }
   const silences = troubled.flatMap(({ silence }) => silence ?? []);
   const [longest] = silences.toSorted((one, other) => other.seconds - one.seconds);
   if (longest && silences.length > 1 && silences.length === troubled.length)
     yield unwell.map((one) => ({ ...one, words: TEXT.node.areSilent(silences.length, longest.seconds, longest.most) }));
+  if (troubled.length <= MOST_LISTED) yield each(({ name, word }) => `${shortHost(name)} ${word}`);
   yield [...others, ...unwell];
   yield brief;
 }

@@ -87,6 +87,7 @@ function addNumbers({ sheet, drawn }: MapDrawing, chain: Chain): void {
   const isFree = (at: Point): boolean =>
     at.x + TARGET / 2 <= sheet.width && sheet.wires.every(({ points }) => distanceTo(points, at) >= NUMBER_RADIUS);
   const taken = [...words];
+  const numbers: Rect[] = [];
   for (const [id, own] of groupBy(all, (one) => one.id)) {
     const isObject = own[0].link.changed === id;
     const spot = spots.get(id) as Point;
@@ -103,6 +104,9 @@ function addNumbers({ sheet, drawn }: MapDrawing, chain: Chain): void {
     for (const [i, { link }] of shown.entries()) {
       const at = places[i] as Point;
       if (isObject && (at.x < NUMBER_RADIUS || !isClear(at, 2 * NUMBER_RADIUS))) continue;
+      // The lines of a table are closer together than their numbers can be.
+      if (isObject && numbers.some((one) => overlaps(one, around(at, 2 * NUMBER_RADIUS)))) continue;
+      numbers.push(around(at, 2 * NUMBER_RADIUS));
       sheet.add(`number/${link.number}/${id}`, numberBadge(at, link.number, chain.current === link.place), {
         ...controlOf(chain, link),
         area: around(at, isClear(at, TARGET) ? TARGET : 2 * NUMBER_RADIUS),

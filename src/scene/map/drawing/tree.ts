@@ -69,7 +69,7 @@ export function addTree(map: MapDrawing, row: PlacedRow, title: Rect, branches: 
       addPodLine(map, row, pod, area, hostOf(pod));
     }
   }
-  map.sheet.add(`owner/${row.id}`, twigs, { glides: true });
+  map.sheet.add(`owner/${row.id}`, twigs, { layer: 'card', glides: true });
 }
 
 /** An owner, or the word "Pods", with the count of the pods that have no line. */

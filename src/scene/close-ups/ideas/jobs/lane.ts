@@ -1,6 +1,19 @@
 /** The attempts of a Job's pods as bars in time, with the pauses between them. */
+
 import type { JobAttempt } from '../../../../model/pictures/workloads.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, mix, ON_APP, OUTLINE, SOFT, SURFACE, TRACK } from '../../../kit/colours.ts';
+import {
+  BAD,
+  BAD_SURFACE,
+  BRAND,
+  CANVAS,
+  inkOf,
+  mix,
+  ON_APP,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+  TRACK,
+} from '../../../kit/colours.ts';
 import { bottom, point, type Rect } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
 import { span } from '../../../kit/sheet/charts.ts';
@@ -27,8 +40,8 @@ export function attemptBar(
 ): Drawing {
   const paints: Record<JobAttempt['state'], BoxPaint> = {
     waiting: { fill: SURFACE, stroke: SOFT, isDashed: true },
-    running: { fill: colour, stroke: ON_APP },
-    succeeded: { fill: colour, stroke: ON_APP },
+    running: { fill: colour, stroke: inkOf(colour) },
+    succeeded: { fill: colour, stroke: inkOf(colour) },
     failed: { fill: BAD_SURFACE, stroke: BAD },
     stopped: { fill: TRACK, stroke: OUTLINE },
   };

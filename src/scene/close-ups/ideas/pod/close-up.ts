@@ -3,7 +3,7 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
-import { BAD_SURFACE, BRAND, INK, mix, ON_APP, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD_SURFACE, BRAND, INK, inkOf, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { inset, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { type CrateLook, crate } from '../../../kit/sheet/crate.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
@@ -89,7 +89,7 @@ function addShell(sheet: Sheet, pod: Pod, { look }: Member): void {
     key,
     [
       tileBody(at, size, shell, colour),
-      shell === 'ready' && box(inset(area, size * 0.1), { radius: size * 0.17, fill, stroke: ON_APP }),
+      shell === 'ready' && box(inset(area, size * 0.1), { radius: size * 0.17, fill, stroke: inkOf(colour) }),
       leader(point(at.x + size * 0.38, rows.pod), left),
       named(point(left, rows.pod), 'Pod', podName(sheet, key), { ...style, size: sheet.by(30, TITLE) }),
     ],

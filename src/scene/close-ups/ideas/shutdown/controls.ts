@@ -7,7 +7,7 @@ import type { Act } from '../../../../model/protocol/act.ts';
 import { targetOf } from '../../../../model/protocol/command-line.ts';
 import { sh } from '../../../../model/text/shell-word.ts';
 import type { App } from '../../../kit/apps.ts';
-import { ON_APP, OUTLINE, SOFT } from '../../../kit/colours.ts';
+import { inkOf, ON_APP, OUTLINE, SOFT } from '../../../kit/colours.ts';
 import { point, right } from '../../../kit/geometry.ts';
 import { doing, patch, refOf, remove, typed } from '../../../kit/sheet/acts.ts';
 import { span } from '../../../kit/sheet/charts.ts';
@@ -79,7 +79,7 @@ export function addWait(
         placeOf(value).x,
         appY,
         56,
-        { fill: faded(app.colour), stroke: ON_APP, isDashed: true },
+        { fill: faded(app.colour), stroke: inkOf(app.colour), isDashed: true },
         TEXT.willWait,
         { colour: ON_APP },
       ),

@@ -1,6 +1,6 @@
 import type { Shutdown } from '../../../../model/pictures/workloads.ts';
 import type { App } from '../../../kit/apps.ts';
-import { BAD, BRAND, INK, ON_APP, OUTLINE, SOFT, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, inkOf, ON_APP, OUTLINE, SOFT, WARN } from '../../../kit/colours.ts';
 import { point } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
 import { scaleOf, span } from '../../../kit/sheet/charts.ts';
@@ -65,7 +65,9 @@ export function addPanel(
     line([point(zero, top + 16), point(zero, appY + LANE / 2)], { stroke: INK, strokeWidth: 3, isDashed: !shutdown }),
     text(point(zero, top), shutdown ? TEXT.deleted : TEXT.now, { width: 240, size: BODY, isBold: true }),
   ]);
-  const running = span(left, zero, appY, LANE, { fill: app.colour, stroke: ON_APP }, TEXT.runs, { colour: ON_APP });
+  const running = span(left, zero, appY, LANE, { fill: app.colour, stroke: inkOf(app.colour) }, TEXT.runs, {
+    colour: ON_APP,
+  });
   sheet.lines('app', [shutdown && appBars(shutdown, xOf, timeline, app.colour), running]);
   if (!isRouted) return;
   const { reroutedAt } = shutdown?.endpoint ?? {};
@@ -145,7 +147,7 @@ function appBars(
   const signal = hasPreStop ? xOf(signalledAt ?? exitedAt) : zero;
   const exit = xOf(exitedAt);
   const ink = { colour: ON_APP };
-  const alive = { fill: colour, stroke: ON_APP };
+  const alive = { fill: colour, stroke: inkOf(colour) };
   // An app that exits within a moment of its signal gets no bar of its own for that.
   const isPrompt = exit - signal < 30;
   const ending = wasKilled ? 'SIGKILL' : signalledAt === undefined ? TEXT.stopped : TEXT.signalled;
