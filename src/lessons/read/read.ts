@@ -24,6 +24,7 @@ import {
 import { MISCONCEPTIONS } from '../format/misconceptions.ts';
 import { withStrictConditions } from '../format/strict-marking.ts';
 import { variablesOf } from '../format/variation.ts';
+import { signatureOf } from '../homework/homework.ts';
 import { upgradedFile } from '../released/upgrade.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 
@@ -47,7 +48,7 @@ export function readLesson(text: string, examples: Files = {}): Read {
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
   if (complaints.length > 0) return { mistakes: mistakesIn(document, complaints) };
   const notes = mistakesIn(document, [...removedIn(lesson, LESSON_SCHEMA)]);
-  return { lesson: withStrictConditions(upgradedFile(whole)), notes };
+  return { lesson: withStrictConditions(upgradedFile(whole, signatureOf)), notes };
 }
 
 /** What is wrong with some fields of a lesson, if anything. */

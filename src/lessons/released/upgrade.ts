@@ -7,7 +7,6 @@ import type { Homework } from '../format/homework.ts';
 import type { Lesson, Stop, Task } from '../format/lesson.ts';
 import { withStrictConditions } from '../format/strict-marking.ts';
 import { isForPicture } from '../format/tasks.ts';
-import { signatureOf } from '../homework/homework.ts';
 import { withAssumptions } from './guesses/assumptions.ts';
 import { conditionsIn } from './guesses/conditions.ts';
 import { withConditionsAsWorded } from './guesses/conditions-as-worded.ts';
@@ -25,7 +24,7 @@ const readsTypedText = (lesson: Lesson): boolean =>
   isOld(lesson) || conditionsIn(lesson.stops).some((condition) => 'literal' in condition);
 
 /** For a file as its author has written it. It keeps its signature, by which its hand-ins find it. */
-export function upgradedFile(written: Lesson): Lesson {
+export function upgradedFile(written: Lesson, signatureOf: (lesson: Lesson) => NonNullable<Lesson['hashes']>): Lesson {
   const lesson = withoutRules(written);
   if (!readsTypedText(lesson)) return lesson;
   const worded = isOld(lesson) ? withConditionsAsWorded(lesson) : lesson;
