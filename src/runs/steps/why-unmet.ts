@@ -9,8 +9,8 @@ import type { Condition } from '../../model/steps/conditions.ts';
 import { whyNone } from './counting.ts';
 
 export function whyUnmet(cluster: SimulatedCluster, condition: Condition): string | undefined {
-  if (condition.requests !== undefined) return whyRequestsFail(cluster) ?? whyPodsFail(cluster);
-  return whyNone(cluster, condition) ?? (condition.are === 'ready' ? whyPodsFail(cluster) : undefined);
+  const own = condition.requests === undefined ? whyNone(cluster, condition) : whyRequestsFail(cluster);
+  return own ?? whyPodsFail(cluster);
 }
 
 function whyRequestsFail(cluster: SimulatedCluster): string | undefined {

@@ -1,6 +1,7 @@
 // @module-tag slow
 
 /** What the commands make of the files that 2b3f78eb accepted. The README beside them says what must hold. */
+import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { checkLabs } from '../labs/check-labs.ts';
 import { SAMPLES, sample } from '../test-released.ts';
@@ -12,9 +13,16 @@ const FOLDER = `${SAMPLES}2b3f78eb/`;
 const pathsOf = (...names: string[]): string[] => names.map((name) => FOLDER + name);
 
 it('the lessons and the figures whose results were right pass the check', async () => {
-  const files = pathsOf('calls.lesson.yaml', 'calls.figure.yaml', 'architecture.figure.yaml', 'site/index.html');
+  const files = pathsOf('calls.lesson.yaml', 'calls.figure.yaml');
   const { code, out } = await printedBy(() => check({ files, seeds: 1 }));
   expect([code, files.filter((file) => !out.includes(file))]).toEqual([0, []]);
+});
+
+// A figure in another language needs the built command.
+it('the figures in Chinese and in German pass the check', { tags: 'long' }, () => {
+  const files = pathsOf('architecture.figure.yaml', 'site/index.html');
+  const { status, stdout } = spawnSync(process.execPath, ['bin/kube-orrery.mjs', 'check', ...files]);
+  expect([status, files.filter((file) => !String(stdout).includes(file))]).toEqual([0, []]);
 });
 
 it.each([
