@@ -59,6 +59,10 @@ function heightsIn({ focus }: Sheet, isLow: boolean): typeof ROOMY {
   return isLow ? LOW : ROOMY;
 }
 
+/** Several members need a caption, which says whether they have a quorum. */
+const etcdHeightOf = (sheet: Sheet, etcd: Member | undefined, isLow: boolean): number =>
+  (!isLow && (etcd?.replicas.length ?? 0) > 1 ? ROOMY : heightsIn(sheet, isLow)).etcd;
+
 /** The control plane's left edge and its width. */
 type Column = Pick<Rect, 'x' | 'width'>;
 
@@ -84,7 +88,7 @@ export function headOf(sheet: Sheet, plane: Plane, column: Column, isLow: boolea
 /** From the end of the records to the plates. */
 export function roomBelowRows(sheet: Sheet, { etcd }: Plane, isLow: boolean): number {
   const heights = heightsIn(sheet, isLow);
-  return heights.foot + (etcd ? heights.link + heights.etcd : 0) + heights.base;
+  return heights.foot + (etcd ? heights.link + etcdHeightOf(sheet, etcd, isLow) : 0) + heights.base;
 }
 
 /** `frame` begins at the top of the API server, and ends below the plates. */
@@ -94,7 +98,8 @@ export function planeBeside(
   frame: Rect,
   { isLow, isFootLow, annex }: { readonly isLow: boolean; readonly isFootLow: boolean; readonly annex: Rect },
 ): PlaneLayout {
-  const { foot, etcd: etcdHeight, base } = heightsIn(sheet, isFootLow);
+  const { foot, base } = heightsIn(sheet, isFootLow);
+  const etcdHeight = etcdHeightOf(sheet, plane.etcd, isFootLow);
   const plateY = bottom(frame) - PLATE;
   const end = plateY - roomBelowRows(sheet, plane, isFootLow) + foot;
   const area = rect(frame.x + PAD, frame.y, frame.width - 2 * PAD, end - frame.y);

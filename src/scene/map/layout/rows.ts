@@ -89,7 +89,7 @@ export interface RowsRoom {
 }
 
 /** The height of the strip for a row's pods. */
-const CELLS = { thinnest: TABLE_LINE, thin: 56, least: 52, usual: 112, most: 214, mostIfSteady: 520, withWords: 84 };
+const CELLS = { thinnest: TABLE_LINE, thin: 56, least: 52, usual: 112, most: 214, mostBesidePlane: 520, withWords: 84 };
 const TITLE = 30;
 /** A Service without pods says below its pipe why it has none. */
 const WHY = LINE + 4;
@@ -119,7 +119,7 @@ export function placeRows(
   const at = (cells: number, form: Form): PlacedRow[] => stacked(sheet, contents, room, top, cells, form);
   if (room.fit.isSnug) return at(contents.rows.length > 1 ? CELLS.usual : CELLS.usual + 36, 'whole');
   const count = Math.max(1, contents.rows.filter(hasPods).length);
-  const most = roomAround(sheet.focus).isSteady ? CELLS.mostIfSteady : CELLS.most;
+  const most = roomAround(sheet.focus).isSteady || room.side.kind === 'plane' ? CELLS.mostBesidePlane : CELLS.most;
   const spareWith = (rows: readonly PlacedRow[]): number => Math.floor(top + free - endOf(rows, top));
   const lowered = (cells: number, least: number, form: Form): PlacedRow[] => {
     const rows = at(cells, form);

@@ -1,6 +1,6 @@
 /** The strip above the nodes: the users with their way in, and a corner for the chain of steps. */
 
-import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { isFar, roomAround } from '../../kit/staging.ts';
 import { type Chip, entranceChip, silent } from '../contents/chips.ts';
@@ -131,8 +131,11 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const leaves = (x: number): number => Math.max(x - room.x, right(room) - x - width);
   // On a steady map, the chain of steps has a place of its own.
   const needs = parts.has('chain') && !roomAround(sheet.focus).isSteady ? LEAST_CORNER : 0;
-  const end = wanted < centre(room).x ? room.x : right(room);
-  const x = leaves(placeAt(wanted)) >= needs || leaves(placeAt(end)) < needs ? placeAt(wanted) : placeAt(end);
+  const usual = placeAt(wanted);
+  const x =
+    [usual, Math.min(usual, right(room) - width - needs), Math.max(usual, room.x + needs)]
+      .filter((one) => one >= room.x && one + width <= right(room) && leaves(one) >= needs - 1)
+      .sort((one, other) => Math.abs(one - usual) - Math.abs(other - usual))[0] ?? usual;
   const laneY = bottom(room) - LANE / 2;
   const chipY = bottom(room) - LANE - RECORD + 1;
   const y = Math.max(room.y, (hasEntrances(sheet, contents) ? chipY : laneY - LANE) - headHeight(small) - 14);
