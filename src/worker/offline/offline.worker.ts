@@ -42,10 +42,12 @@ function fileAt(address: string): string {
 }
 
 async function explain(): Promise<Response> {
+  const words = await copies.words();
+  if (words === undefined) return Response.error();
   const homes = ['learn/index.html', 'index.html'];
   const kept = await Promise.all(homes.map((file) => copies.find(file)));
   const home = homes.find((_, i) => kept[i] !== undefined);
-  return notKeptPage(await copies.words(), home && scope + home);
+  return notKeptPage(words, home && scope + home);
 }
 
 async function takeOver(): Promise<void> {
