@@ -9,10 +9,11 @@ import type { Scene, View } from '../kit/scene.ts';
 import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL } from '../kit/sheet/type.ts';
-import { includes, roomAround, secretsIn } from '../kit/staging.ts';
+import { includes, isFar, roomAround, secretsIn } from '../kit/staging.ts';
 import { type Contents, contentsOf, type Wanted } from './contents/index.ts';
 import { drawMap, FILLING } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
+import { presentsRules } from './layout/rules.ts';
 import { type Part, partsOfLayers } from './parts.ts';
 import { NARROW_SHEET, scaleFor, type TypeSizes, typeSizesFor } from './scale.ts';
 import { tableOf } from './table.ts';
@@ -30,7 +31,12 @@ export function wantedAt(view: string, state: ClusterState, focus: Focus, room?:
   const { choices, only, story, staging } = focus;
   const { isSteady, hasPanel } = roomAround(focus);
   const isTooLow =
-    room !== undefined && room.height > 0 && room.height < LEAST_FOR_COMPONENTS && view === 'map' && !only;
+    room !== undefined &&
+    room.height > 0 &&
+    room.height < LEAST_FOR_COMPONENTS &&
+    view === 'map' &&
+    !only &&
+    !isFar(focus);
   const layers = shownLayers({
     chosen: choices?.layers ?? (isTooLow ? 'traffic' : undefined),
     only,
@@ -39,6 +45,7 @@ export function wantedAt(view: string, state: ClusterState, focus: Focus, room?:
     story,
   });
   const parts = partsOfLayers(layers, only);
+  if (parts.has('kube-proxy') && presentsRules(focus)) parts.add('rules');
   if (layers.length === 1 && includes(focus, 'street')) parts.add('street');
   if (includes(focus, 'extras') || (includes(focus, 'system') && !only)) parts.add('system');
   if (includes(focus, 'steppers')) parts.add('steppers');

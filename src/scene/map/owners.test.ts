@@ -50,11 +50,11 @@ it.each(sampleInCi([SMALL, LARGE], 1))(
       expect(selects).toEqual({ type: 'object', key: id });
     watched.cluster.run('kubectl set image deployment/tickets main=nginx:1.28');
     watched.cluster.advance(1_000);
-    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27,(ReplicaSet|RS) 1.28,ReplicaSet$/);
+    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27.*,(ReplicaSet|RS) 1.28.*,ReplicaSet$/);
     watched.cluster.advance(60_000);
     watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     watched.cluster.advance(55_000);
-    expect(sets()).toHaveLength(2);
+    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27.*,(ReplicaSet|RS) 1.28.*,ReplicaSet$/);
     expect(textOf(look(watched, size).boxes)).toContain('eviction in');
   },
 );
@@ -71,7 +71,7 @@ it('a deleted ReplicaSet leaves its pods in their row, and comes back beside the
     expect(wordsOf(scene, /^Service\//)).toHaveLength(1);
     seen.add(wordsOf(scene, /^(ReplicaSet|deleted)\//).join(' + '));
   }
-  expect(seen).toContain('ReplicaSet deleted + ReplicaSet');
+  expect([...seen].join('\n')).toMatch(/^ReplicaSet deleted \+ ReplicaSet( wants \d)?$/m);
   expect(wordsOf(look(watched, SMALL), /^(ReplicaSet|deleted)\//)).toEqual(['ReplicaSet']);
 });
 

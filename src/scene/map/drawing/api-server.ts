@@ -154,7 +154,10 @@ function addNodeRecords(map: MapDrawing, foot: Rect, server: Rect): void {
   const { shelf } = layout;
   const nodes = nodeStatusesOf(contents, [...new Set([...(contents.plane?.machines ?? []), ...contents.nodes])]);
   const title = text(leftOf(foot), TEXT.node.all, { width: foot.width / 3, align: 'start', colour: SOFT });
-  sheet.add('nodes-title', title, { label: newsOfNodes(nodes)?.words });
+  sheet.add('nodes-title', title, {
+    area: { ...foot, width: boundsOf(title).width },
+    label: newsOfNodes(nodes)?.words,
+  });
   sheet.lines('rule/nodes', divider(inset(server, 1, 0), shelf.y));
   const start = right(boundsOf(title)) + GAP;
   const end = shelf.isInFoot && shelf.system ? shelf.system.x : right(foot);

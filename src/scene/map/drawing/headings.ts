@@ -24,7 +24,6 @@ import { SHARED, TEXT } from '../text.ts';
 import { addConnector, caller, connectable } from './connectors.ts';
 import { addOwnersAtEnd, addPodRecords, addWaiting, ownersWidth, waitingWidth } from './pod-records.ts';
 import { addBand, addStepper, addTab, hasTabs } from './row-controls.ts';
-import { hueIn } from './shapes.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 import { addTree, highlight, sizeOfTitle } from './tree.ts';
 
@@ -97,10 +96,10 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const band = lines === free ? afterTab : { ...afterTab, width: right(lines.status) + MARGIN - afterTab.x };
   const drawing = [
     table && roles.writes && roles.isSubject(row.id) && highlight(line),
-    isInline && box(band, { radius: px(RADIUS.m), fill: mix(hueIn(row, row.colour), 20) }),
+    isInline && box(band, { radius: px(RADIUS.m), fill: SURFACE, stroke: LINE, strokeWidth: px(1) }),
     name,
     statusIn(rest, lines.isShared || note ? status : withCalls(map, row, status), note, {
-      isAtEnd: isBrief || layout.side === 'plane' || table !== undefined,
+      isAtEnd: isBrief || layout.side !== 'gutter',
       isNoteAtEnd: lines.isShared,
     }),
   ];

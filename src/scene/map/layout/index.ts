@@ -20,7 +20,7 @@ import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from 
 import { heightBelow, planeBelow, recordsHeightBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
-import { CARD, type RulesLayout, rulesLayoutOf } from './rules.ts';
+import { CARD, presentsRules, type RulesLayout, rulesLayoutOf } from './rules.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
 import { withoutRecords, withTableBelow, withTables } from './table.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
@@ -134,7 +134,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     parts.has('node-versions') ||
     contents.annotations ||
     (parts.has('status') && nodes.some(isUnwell));
-  const notesHeight = plateHeight > 0 && hasNotes ? LINE + 6 : 0;
+  const makesRoomForRules = contents.plannedRows === 1 && presentsRules(sheet.focus);
+  const notesHeight = plateHeight > 0 && hasNotes && !makesRoomForRules ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
   const shelf = placeShelf(sheet, contents, shelfRoom, fit, isBeside && isLow);

@@ -22,7 +22,7 @@ import {
   TABLE_LINE,
 } from '../measures.ts';
 import { placeRemarks } from './remarks.ts';
-import type { RulesLayout } from './rules.ts';
+import { presentsRules, type RulesLayout } from './rules.ts';
 import { chipSize, usualChips } from './shelf.ts';
 import type { RowTable } from './table.ts';
 
@@ -130,7 +130,7 @@ export function placeRows(
   // A lesson's shelf does not take a row's objects, so its pods get smaller before those go.
   const keepsChips = contents.parts.has('all-objects') && contents.rows.some(({ chips }) => chips.length > 0);
   for (const form of forms) {
-    const least = form === 'whole' && keepsChips ? CELLS.thinnest : CELLS.least;
+    const least = (form === 'whole' && keepsChips) || presentsRules(sheet.focus) ? CELLS.thinnest : CELLS.least;
     const spare = spareWith(at(least, form));
     if (spare < 0 && (count > 1 || form === 'whole')) continue;
     // A row with many chips is higher than its pods need, so the others may get more than an equal share.

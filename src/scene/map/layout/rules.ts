@@ -1,10 +1,12 @@
-/** Where a node's rules stand. That follows the room and the workloads, and never what is happening. */
+/** Where a node's rules stand. That follows the room and the workloads, and only on a slide what is happening. */
 
+import { componentOf } from '../../../model/machines/address.ts';
+import type { Focus } from '../../kit/focus.ts';
 import { clamp } from '../../kit/geometry.ts';
 import { SPACE } from '../../kit/scales.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
-import { roomAround } from '../../kit/staging.ts';
+import { isFar, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { hasRules } from '../contents/bars.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
@@ -48,6 +50,10 @@ const LEAST_AIR = px(5);
 export const cardHeight = (lines: number): number => CARD.head + (lines > 0 ? lines * CARD.line + CARD.foot : 0);
 export const linesIn = (height: number): number => Math.floor((height - CARD.head - CARD.foot + 0.01) / CARD.line);
 
+/** A slide has no room for the rules, except while its sentence is about them. */
+export const presentsRules = (focus: Focus): boolean =>
+  isFar(focus) && !focus.only && (focus.step?.actors.some((actor) => componentOf(actor) === 'kube-proxy') ?? false);
+
 export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom): RulesLayout {
   const { width, height, isSnug, hasRuleDots } = room;
   const { parts, rows, service } = contents;
@@ -66,14 +72,14 @@ export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom)
   const isPreferred = fits && (count === 1 || !isWide) && contents.plane !== undefined;
   // A lesson that asks for the rules is about them, so a few rows get thin before the rules stay closed.
   const opensBeside = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.amongOthers));
-  const isForced = !isSteady && !opensBeside && count <= MOST_FORCED;
+  const isForced = (!isSteady || (count === 1 && presentsRules(sheet.focus))) && !opensBeside && count <= MOST_FORCED;
   if (!isPreferred && !isForced) return { ...onPipe, form: isWide ? 'beside' : 'dots' };
 
   const replicas = replicasOf(sheet, row);
   const least = fits || isSnug ? LINES.least : clamp(replicas, 2, LINES.least);
   const lines = fits && count === 1 ? clamp(Math.min(replicas + 1, linesIn(spare)), least, LINES.most) : least;
   const left = count > 1 || isSnug ? 0 : spare - cardHeight(lines) - (PODS.roomy - PODS.alone);
-  const air = LEAST_AIR + clamp(left / 6, 0, px(SPACE[8]));
+  const air = !fits && presentsRules(sheet.focus) ? 1 : LEAST_AIR + clamp(left / 6, 0, px(SPACE[8]));
   const hasCards = width >= cardWidth + 2 * CARD.margin;
   return { form: 'above', row: row.id, strip: cardHeight(lines) + 2 * air, air, cardWidth, hasCards };
 }

@@ -32,7 +32,7 @@ const FEW_STORAGE_CHIPS = 4;
 const PERMISSIONS = /^(ServiceAccount|RoleBinding|ClusterRoleBinding)\//;
 const MOST_UNFOLDED = 60;
 const PAGER = 120;
-const LEAST_FOR_ONE_LINE = 400;
+const LEAST_FOR_ONE_LINE = 330;
 
 export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 'status'>): Size => ({
   width: widthOf(`${kind} `) + widthOf(name, true) + (status ? widthOf(status, true) + GAP : 0) + 2 * MARGIN + 3,
