@@ -104,7 +104,7 @@ export class FreePlay {
     const title = history.undoLast(this.lessonInputs);
     if (title === undefined) return undefined;
     // The page has to know the branch before its first frame, to give it its parent's past.
-    shown.tellHistory(history.branch);
+    shown.tellHistory(history.branch, title);
     show();
     return title;
   }

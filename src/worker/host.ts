@@ -8,6 +8,7 @@ import type { BeatWanted } from '../model/protocol/story.ts';
 import type { Run, RunRecord } from '../model/runs/run.ts';
 import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import type { History } from '../runs/history/history.ts';
+import { withBranches } from '../runs/saving/branches.ts';
 import { resumePointOf } from '../runs/saving/resume-point.ts';
 import { actsOf, runOf, wholeRunOf } from '../runs/saving/run-of.ts';
 import { Answerer } from './answerer.ts';
@@ -156,7 +157,7 @@ export class Host {
         shown.wholly(() => this.input(message));
         break;
       case 'undo':
-        if (history !== undefined) this.freePlay.undo(history);
+        if (history !== undefined) this.undo(history);
         break;
       case 'freePlay':
         this.freePlay.isAskedFor = message.isOn;
@@ -206,7 +207,7 @@ export class Host {
       case 'seek':
         if (history === undefined) break;
         this.freePlay.catchUp(history);
-        this.longTasks.seek(history, message.at, message.branch, () => this.show());
+        this.longTasks.seek(history, message.at, message.branch, (record) => this.show(record));
         break;
       case 'detour':
         this.freePlay.noteDetour(message.order);
@@ -264,12 +265,16 @@ export class Host {
       if (reply?.answer) this.player.story.leadTo(reply.answer, history);
       return reply;
     }
-    if (query.ask === 'resumePoint') return resumePointOf(history) ?? null;
+    if (query.ask === 'resumePoint') return resumePointOf(history, query.record) ?? null;
     if (query.ask === 'call') return this.shown.wholly(() => answerCall(query, history, this.player));
     if (query.ask === 'outputOfRead' && this.freePlay.undosIn(history, query.id, query.text) > 0) return null;
-    const cluster = this.player.results.answering(history, query);
     const run = (isQuick?: boolean, sight?: object): Run =>
       (isQuick ? runOf : wholeRunOf)(history, this.options, sight);
+    if (query.ask === 'ownRun') {
+      const hasOnlySetUp = history.branches.every(({ inputs }) => inputs.length <= history.setUpInputs);
+      return { run: withBranches(run(query.isQuick, query.sight), history), number, hasOnlySetUp };
+    }
+    const cluster = this.player.results.answering(history, query);
     return answerOf(query, cluster, run) ?? null;
   }
 
@@ -294,6 +299,14 @@ export class Host {
     this.bridgeClients.wake();
     if (isNew) this.shown.tellHistory(history.branch);
     history.cluster.publish();
+  }
+
+  /** In a run that was resumed, the moment before the last change may have to be replayed first. */
+  private undo(history: History): void {
+    const at = history.lastChangeAt;
+    const undo = (): void => this.freePlay.undo(history);
+    if (at !== undefined && history.isFar(at)) this.longTasks.replay(history.approachInSteps(at), undo);
+    else undo();
   }
 
   // --- which run is shown ----------------------------------------------------------------------------------------

@@ -6,6 +6,7 @@ import type { Run, RunRecord } from '../model/runs/run.ts';
 import { isSameStart } from '../model/runs/run-start.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
 import { type Earlier, History } from '../runs/history/history.ts';
+import { addBranches } from '../runs/saving/branches.ts';
 import { Loading } from '../runs/saving/loading.ts';
 import { resume } from '../runs/saving/resume-point.ts';
 import { type Recorder, recordOf } from './frames/recorder.ts';
@@ -65,13 +66,16 @@ export class Opening {
   }
 
   load(run: Run, resumePoint?: string): void {
-    const replayIn = ({ history }: NewRun): void => {
-      this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster) };
+    const replayIn = ({ history, record }: NewRun): void => {
+      this.loading = { replay: new Loading(run, history), record: recordOf(history.cluster, record) };
     };
     try {
       const resumed = resumePoint === undefined ? undefined : resume(run, resumePoint);
       if (resumed === undefined) this.make({ options: run.options, choices: run.choices }, replayIn);
-      else this.host.longTasks.end(() => replayIn({ history: this.historyOf(resumed.cluster, resumed.earlier) }));
+      else {
+        const { cluster, earlier, record } = resumed;
+        this.host.longTasks.end(() => replayIn({ history: this.historyOf(cluster, earlier), record }));
+      }
       this.run = run;
     } catch (error) {
       stopIfPartMissed();
@@ -99,6 +103,7 @@ export class Opening {
     this.loading = undefined;
     const report = replay.report();
     history.rename(history.branch, run.name);
+    addBranches(history, run);
     const show = (): void => {
       host.begin(history, { playing: false, speed: speedFor(run.options, host.speed()) }, record.take());
       this.endLoading(run, report);

@@ -11,7 +11,7 @@ import type { Diagnosis, DiagnosisOptions } from '../protocol/diagnosis.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../protocol/node-details.ts';
 import type { LineSummary } from '../protocol/ran-line.ts';
 import type { LaptopView, TerminalSize, TerminalView } from '../protocol/terminal.ts';
-import type { Run, RunActs } from '../runs/run.ts';
+import type { Run, RunActs, RunRecord } from '../runs/run.ts';
 import type { FaultKind } from '../state/faults.ts';
 import type { MessageView } from '../state/frame.ts';
 import type { RequestPath } from '../views/request-path.ts';
@@ -81,8 +81,13 @@ export type Query =
   | { readonly ask: 'acts'; readonly branch: string; readonly from: number }
   /** `isQuick`: without the digest of its end. `sight` is saved with the run, and may name objects too. */
   | { readonly ask: 'run'; readonly isQuick?: boolean; readonly sight?: object }
-  /** What lets this same build load the run without replaying it up to here. */
-  | { readonly ask: 'resumePoint' }
+  /** The same with all its branches, for the user's own copy. */
+  | { readonly ask: 'ownRun'; readonly isQuick?: boolean; readonly sight?: object }
+  /**
+   * What lets this same build load the run without replaying it up to here. With `record`, the run keeps its past, and
+   * there is a point only if a replay would be slow.
+   */
+  | { readonly ask: 'resumePoint'; readonly record?: RunRecord }
   | { readonly ask: 'digest' };
 
 export interface MessageDetail {
@@ -140,6 +145,8 @@ export interface QueryAnswers {
   readonly faultKinds: Readonly<Record<string, FaultKind>>;
   /** Options, seed and inputs with their times: enough to replay the run. */
   readonly run: Run;
+  /** `number` is the one that its frames have. */
+  readonly ownRun: { readonly run: Run; readonly number: number; readonly hasOnlySetUp: boolean } | null;
   readonly acts: RunActs;
   /** Null while an act waits for its outcome. */
   readonly resumePoint: string | null;

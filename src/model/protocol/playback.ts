@@ -74,6 +74,8 @@ export interface HistoryView {
   readonly current: number;
   /** The branch that the last act began, when it was done in the past. */
   readonly begun?: number;
+  /** The action whose Undo began it. */
+  readonly undone?: string;
   /** Moments since then are quick to reach; earlier ones take longer. */
   readonly keptFrom: number;
   /** Memory that the kept moments take, about, and at most. */

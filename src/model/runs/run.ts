@@ -14,6 +14,27 @@ export interface RunInput {
   readonly refused?: boolean;
   /** The command that was typed ended with an error. */
   readonly failed?: boolean;
+  /** One click has caused it and the input before it. */
+  readonly joins?: boolean | undefined;
+}
+
+/** Where a branch lies among the others of its run. */
+export interface BranchPlace {
+  readonly id: number;
+  /** The branch that it left, which may have been deleted since, and when. */
+  readonly parent?: number;
+  readonly forkedAt: number;
+}
+
+/** A branch that was not shown when its run was saved. It has only what sets it apart. */
+export interface SavedBranch extends BranchPlace {
+  readonly name: string;
+  /** It begins with so many inputs of the shown branch, or of one that is listed before it. */
+  readonly shares?: { readonly branch: number; readonly inputs: number };
+  readonly inputs: readonly RunInput[];
+  readonly until: Run['until'];
+  /** How its choices differ from those of the branch that is listed before it. A key that it lacks has no values. */
+  readonly choices: SavedChoices;
 }
 
 export interface Run {
@@ -35,6 +56,8 @@ export interface Run {
   readonly ending?: Readonly<Record<string, string>>;
   /** Generated names and addresses. A run without this field does not say which of its commands failed either. */
   readonly choices?: SavedChoices;
+  /** The place of this branch, and the other branches. Only the user's own copies have them, and never a link. */
+  readonly branches?: { readonly shown: BranchPlace; readonly others: readonly SavedBranch[] };
   /** How the page showed the run. The worker only looks for generated names in it. */
   readonly sight?: object;
 }
@@ -82,6 +105,15 @@ export interface RunRecord {
   readonly marks: readonly Mark[];
   /** Of all users. */
   readonly seconds?: readonly SecondTally[];
+  /** What became of their requests before those seconds. */
+  readonly requests?: readonly RequestSpan[];
+}
+
+/** A time in which users asked, and in each second of which all were answered, or not all. */
+export interface RequestSpan {
+  readonly from: number;
+  readonly to: number;
+  readonly isBad: boolean;
 }
 
 /** The inputs of a branch from some place on. */

@@ -2,7 +2,7 @@ import type { Caption, Frame, Mark, MessageView } from '../../model/cluster.ts';
 import type { BranchView, FramePosition } from '../../model/protocol/playback.ts';
 import type { RunRecord } from '../../model/runs/run.ts';
 import { withFailures } from '../../model/state/failed-marks.ts';
-import { type RequestSpan, withRequests } from './request-spans.ts';
+import { withRequests } from './request-spans.ts';
 
 /** What is kept of the past for the panels and the timeline, for each branch; older entries are dropped. */
 const KEPT_MESSAGES = 4000;
@@ -14,7 +14,6 @@ export interface BranchRecord extends RunRecord {
   readonly messages: readonly MessageView[];
   readonly captions: readonly Caption[];
   readonly marks: readonly Mark[];
-  readonly requests?: readonly RequestSpan[];
 }
 
 export const NO_RECORD: BranchRecord = { messages: [], captions: [], marks: [] };
@@ -31,7 +30,7 @@ export class Records {
       this.#byBranch.clear();
     }
     const opened = loaded?.seconds
-      ? { ...loaded, requests: withRequests([], loaded.seconds, Number.POSITIVE_INFINITY) }
+      ? { ...loaded, requests: withRequests(loaded.requests ?? [], loaded.seconds, Number.POSITIVE_INFINITY) }
       : loaded;
     const old = opened ?? this.#byBranch.get(branch) ?? NO_RECORD;
     const record = fresh ? extended(old, frame) : old;

@@ -1,12 +1,6 @@
 import type { SecondTally } from '../../model/cluster.ts';
+import type { RequestSpan } from '../../model/runs/run.ts';
 import { unservedOf } from '../../model/traffic/tallies.ts';
-
-/** A time in which users asked, and in each second of which all were answered, or not all. */
-export interface RequestSpan {
-  readonly from: number;
-  readonly to: number;
-  readonly isBad: boolean;
-}
 
 const KEPT_SPANS = 2_000;
 const SECOND_MS = 1_000;

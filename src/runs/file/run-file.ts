@@ -1,6 +1,6 @@
 import type { SavedChoices } from '../../model/protocol/choices.ts';
 import { checkTexts, list, NewerRunError, RunError, readAct, record } from '../../model/runs/read-act.ts';
-import type { Run, RunInput } from '../../model/runs/run.ts';
+import type { BranchPlace, Run, RunInput, SavedBranch } from '../../model/runs/run.ts';
 import { MOST_WORKERS, tooManyWorkers } from '../../model/runs/sizes.ts';
 import { messageOf } from '../../model/text/mistake.ts';
 import { readJson } from '../../model/text/read-json.ts';
@@ -33,28 +33,64 @@ export function readRun(text: string): Run {
   }
   const options = record(run.options, 'options');
   checkOptions(options);
-  const inputs = list(run.inputs, 'inputs');
-  const until = record(run.until, 'until');
-  const read = inputs.map((input, i) => readInput(input, `inputs[${i}]`));
-  const end = position(until, 'until');
-  read.reduce((before, input, i) => {
-    if (input.at < before) throw new RunError(`inputs[${i}].at: an input cannot come before the one that precedes it`);
-    return input.at;
-  }, 0);
-  if (read.some(({ at }) => at > end.at)) throw new RunError('until.at: the run ends before its last input');
+  const { inputs: read, until: end } = readScript(run);
   return {
     format: RUN_FORMAT,
     version: RUN_VERSION,
     release: 2,
-    name: typeof run.name === 'string' && run.name.trim() !== '' ? run.name.slice(0, 60) : 'main',
+    name: readName(run.name),
     ...converted(run, options, read),
     until: end,
     ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),
     ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
     ...(run.ending !== undefined && { ending: readEnding(run.ending) }),
     ...(run.choices !== undefined && { choices: readChoices(run.choices) }),
+    ...(run.branches !== undefined && { branches: readBranches(run.branches, read) }),
   };
 }
+
+/** The inputs of a branch and its end. `where` begins the name of each field, and no input comes before `since`. */
+function readScript(branch: Record<string, unknown>, where = '', since = 0): Pick<Run, 'inputs' | 'until'> {
+  const given = list(branch.inputs, `${where}inputs`);
+  const end = record(branch.until, `${where}until`);
+  const inputs = given.map((input, i) => readInput(input, `${where}inputs[${i}]`));
+  const until = position(end, `${where}until`);
+  const last = inputs.reduce((before, { at }, i) => {
+    if (at < before) throw new RunError(`${where}inputs[${i}].at: an input cannot come before the one that precedes it`);
+    return at;
+  }, since);
+  if (last > until.at) throw new RunError(`${where}until.at: the run ends before its last input`);
+  return { inputs, until };
+}
+
+function readBranches(value: unknown, shownInputs: readonly RunInput[]): Run['branches'] {
+  const given = record(value, 'branches');
+  const shown = readPlace(record(given.shown, 'branches.shown'), 'branches.shown');
+  const inputsOf = new Map([[shown.id, shownInputs]]);
+  const others = list(given.others, 'branches.others').map((other, i): SavedBranch => {
+    const where = `branches.others[${i}]`;
+    const branch = record(other, where);
+    const place = readPlace(branch, where);
+    if (inputsOf.has(place.id)) throw new RunError(`${where}.id: another branch has this number`);
+    const shares = branch.shares as SavedBranch['shares'];
+    const shared = shares === undefined ? [] : inputsOf.get(shares?.branch)?.slice(0, shares.inputs);
+    if (shared === undefined || shared.length !== (shares?.inputs ?? 0))
+      throw new RunError(`${where}.shares: no earlier branch has these inputs`);
+    const script = readScript(branch, `${where}.`, shared.at(-1)?.at);
+    inputsOf.set(place.id, [...shared, ...script.inputs]);
+    const choices = readChoices(branch.choices ?? {});
+    return { ...place, name: readName(branch.name), ...(shares && { shares }), ...script, choices };
+  });
+  return { shown, others };
+}
+
+function readPlace({ id, parent, forkedAt }: Record<string, unknown>, where: string): BranchPlace {
+  if (!Number.isSafeInteger(id)) throw new RunError(`${where}.id: not a whole number`);
+  if (typeof forkedAt !== 'number') throw new RunError(`${where}.forkedAt: not a time`);
+  return { id: id as number, ...(typeof parent === 'number' && { parent }), forkedAt };
+}
+
+const readName = (name: unknown): string => (typeof name === 'string' && name.trim() !== '' ? name.slice(0, 60) : 'main');
 
 function readEnding(value: unknown): Run['ending'] {
   checkTexts(value, 'ending', Object.keys(record(value, 'ending')));
@@ -93,12 +129,13 @@ function checkOptions(options: Record<string, unknown>): void {
 function readInput(value: unknown, where: string): RunInput {
   const entered = record(value, where);
   const input = readAct(entered.input, `${where}.input`);
-  const { refused, failed } = entered;
+  const { refused, failed, joins } = entered;
   return {
     ...position(entered, where),
     input,
     ...(refused === true && { refused }),
     ...(failed === true && { failed }),
+    ...(joins === true && { joins }),
   };
 }
 

@@ -1,4 +1,6 @@
 import type { Choice, Moment, Position, SimulatedCluster } from '../../engine/cluster.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
+import type { BranchPlace } from '../../model/runs/run.ts';
 import { isBefore, type Playhead, type RecordedInput, type Script } from './playhead.ts';
 
 /** A checkpoint of a branch. */
@@ -30,17 +32,19 @@ export function keptOnDemand({ at, after, cluster }: Position & { cluster(): Sim
 }
 
 /** One future of a run: its inputs and its checkpoints. */
-export interface Branch extends Script {
-  readonly id: number;
+export interface Branch extends Script, BranchPlace {
   name: string;
-  readonly parent?: number;
-  /** Where it left its parent. */
-  readonly forkedAt: number;
   readonly inputs: RecordedInput[];
   kept: Kept[];
   end: Position;
   /** The last random choice before its end. */
   lastChoice: Choice | undefined;
+  /** Those that its cluster was loaded with. */
+  readonly savedChoices: SavedChoices | undefined;
+  /** It was loaded without being replayed, so a replay keeps checkpoints on its way. */
+  readonly hasGaps: boolean;
+  /** It was loaded with its run, and the page has not shown it yet. */
+  isUnseen?: boolean;
 }
 
 /** What a branch has up to a position, with so many of its inputs. */
@@ -53,6 +57,10 @@ export const upTo = (
   kept: kept.filter((one) => !isBefore(end, one) && one.entered <= entered),
   end,
 });
+
+/** The newest checkpoint from which a time of the branch can be reached. */
+export const keptBefore = ({ kept, end }: Branch, at: number): Kept =>
+  kept.findLast((one) => one.at <= at && !isBefore(end, one)) ?? (kept[0] as Kept);
 
 /** A name for the branch that begins with an act. */
 export function nameOf(title: string, known: readonly Branch[]): string {

@@ -1,6 +1,6 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Branch, Kept } from './branch.ts';
-import type { Playhead } from './playhead.ts';
+import { isBefore, type Playhead } from './playhead.ts';
 
 /** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
 export const HISTORY_BYTES = 96 * 2 ** 20;
@@ -67,6 +67,25 @@ export class Checkpoints {
     this.cost = this.isLarge ? cost : (3 * this.cost + cost) / 4;
     while (this.bytes() > this.limitFor(cluster) && this.thinOut(shown));
     return true;
+  }
+
+  /** Keeps the moment that a replay has come to in a gap between two checkpoints, after so much work. */
+  fillGap(branch: Branch, { entered, pending, cluster }: Playhead, workMs: number): void {
+    const { kept } = branch;
+    const { position } = cluster;
+    const place = kept.findLastIndex((one) => isBefore(one, position) && one.entered <= entered);
+    const before = kept[place];
+    if (before === undefined) return;
+    const moment = cluster.moment();
+    const bytes = moment.bytes + (position.after - before.after) * MESSAGE_BYTES;
+    const work = Math.min(before.work + workMs, kept[place + 1]?.work ?? Number.POSITIVE_INFINITY);
+    kept.splice(place + 1, 0, { ...position, moment, entered, pending, work, bytes });
+    while (this.bytes() > this.limitFor(cluster) && this.thinOut(branch));
+  }
+
+  /** About how long a replay of the whole branch would take, in ms. */
+  workOf(branch: Branch): number {
+    return this.last(branch).work + this.work;
   }
 
   bytes(): number {

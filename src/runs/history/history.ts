@@ -9,16 +9,21 @@ import {
 } from '../../engine/cluster.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { BranchView, HistoryView } from '../../model/protocol/playback.ts';
+import type { BranchPlace } from '../../model/runs/run.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import { titleOf } from './act-title.ts';
-import { type Branch, type Kept, keptOnDemand, nameOf, upTo } from './branch.ts';
+import { type Branch, type Kept, keptBefore, keptOnDemand, nameOf, upTo } from './branch.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { startOfLastChange } from './last-action.ts';
 import { isBefore, Playhead, type RecordedInput, type Running, type Script } from './playhead.ts';
-import { FULL, MAX_INPUT_CHARS, sizeOf, sizeUpTo } from './room.ts';
+import { FULL, MAX_INPUT_CHARS, sizeOf, sizeOfAll } from './room.ts';
 
 /** Going back in a run that was opened may take so many times as long as in one that was played. */
 const FEWER_WHILE_LOADING = 10;
+/** A replay through a gap keeps a checkpoint after so many messages. */
+const GAP_MESSAGES = 50_000;
+/** A gap of more virtual time than this takes noticeably long to replay. */
+const FAR_MS = 120_000;
 
 /** What was done before the first moment of a history that begins in the middle of a run. */
 export interface Earlier {
@@ -26,7 +31,12 @@ export interface Earlier {
   readonly running: readonly Running[];
   /** With this, the past can be reached all the same. `cluster` makes the run's first cluster when somebody goes there. */
   readonly beginning?: Position & { cluster(): SimulatedCluster };
+  /** How long it would take to replay, in ms, if that is slow. */
+  readonly workMs?: number;
 }
+
+/** Goes on until `stop` says true. Returns how much is done, from 0 to 1, or undefined at the end. */
+export type Steps = (stop?: () => boolean) => number | undefined;
 
 /**
  * The past of a run and its other futures. A run is its first moment and its inputs; kept moments make any time of it
@@ -58,9 +68,12 @@ export class History {
       kept: [],
       end: cluster.position,
       lastChoice: cluster.kernel.choices.last,
+      savedChoices: cluster.kernel.choices.saved,
+      hasGaps: earlier?.workMs !== undefined,
     };
     this.all = [this.current];
     this.checkpoints = new Checkpoints(this.all, realNow, this.isLarge);
+    this.checkpoints.work = earlier?.workMs ?? 0;
     this.keep();
     if (earlier?.beginning) this.current.kept.unshift(keptOnDemand(earlier.beginning));
   }
@@ -91,6 +104,21 @@ export class History {
 
   get script(): Script & Readonly<Pick<Branch, 'name' | 'lastChoice'>> {
     return this.current;
+  }
+
+  get branches(): readonly Branch[] {
+    return this.all;
+  }
+
+  /** The earliest moment that can be shown. */
+  get beginning(): Position {
+    const [{ at, after }] = this.current.kept as [Kept];
+    return { at, after };
+  }
+
+  /** About how long a replay of this branch would take, in ms. */
+  get workMs(): number {
+    return this.checkpoints.workOf(this.current);
   }
 
   // --- time ------------------------------------------------------------------------------------------------------
@@ -142,10 +170,9 @@ export class History {
     return isNew;
   }
 
-  /** Whether the branch, with one more input, still fits into a file that can be opened. */
+  /** Whether the run, with one more input, still fits into a file that can be opened. */
   hasRoomFor(input: Act, share = 1): boolean {
-    const before = sizeUpTo(this.current.inputs, this.head.entered);
-    return before + sizeOf(input) <= share * MAX_INPUT_CHARS;
+    return sizeOfAll(this.all) + sizeOf(input) <= share * MAX_INPUT_CHARS;
   }
 
   /** Goes through a run that was recorded elsewhere as if it happened now; false when it is at its end. */
@@ -195,29 +222,36 @@ export class History {
 
   /**
    * The same, a little at a time. Each call of the result replays until `stop` says true, and returns how much is done,
-   * from 0 to 1. Only the last call changes what is shown, and it returns undefined.
+   * from 0 to 1. Only the last call changes what is shown, and it returns undefined. `watch` gets the cluster first.
    */
-  seekInSteps(at: number, id = this.current.id): ((stop?: () => boolean) => number | undefined) | undefined {
+  seekInSteps(at: number, id = this.current.id, watch?: (cluster: SimulatedCluster) => void): Steps | undefined {
     const branch = this.branchOf(id);
     if (branch === undefined) return undefined;
     if (!this.isPast) this.keep();
-    const head = this.keptBefore(branch, at);
-    const from = head.cluster.now;
-    const to = Math.min(at, branch.end.at);
+    const head = this.headBefore(branch, at);
+    watch?.(head.cluster);
+    const goOn = this.replayInSteps(head, branch, at);
     return (stop) => {
-      let isStopped = false;
-      const stops = (): boolean => {
-        isStopped = stop?.() === true;
-        return isStopped;
-      };
-      head.replayTo(branch, to, stops);
-      if (isStopped) return (head.cluster.now - from) / (to - from || 1);
+      const done = goOn(stop);
+      if (done !== undefined) return done;
       this.head = head;
       this.current = branch;
+      branch.isUnseen = false;
       this.checkpoints.work = 0;
       this.changes++;
       return undefined;
     };
+  }
+
+  /** Whether a time lies far into a part of the run that has not been replayed since the run was loaded. */
+  isFar(at: number, id = this.current.id): boolean {
+    const branch = this.branchOf(id);
+    return branch?.hasGaps === true && Math.min(at, branch.end.at) - keptBefore(branch, at).at > FAR_MS;
+  }
+
+  /** Makes such a time of this branch quick to reach, and shows nothing. */
+  approachInSteps(at: number): Steps {
+    return this.replayInSteps(this.headBefore(this.current, at), this.current, at);
   }
 
   /** A cluster at a time of any branch, apart from what is shown. */
@@ -234,12 +268,12 @@ export class History {
     return { copy: isHere ? this.cluster.fork() : head.cluster, until };
   }
 
-  /** When something was last done before the moment that is shown; undefined when nothing was. */
+  /** When something was last done before the moment that is shown. Undefined if nothing was, or only a long replay leads there. */
   get lastActAt(): number | undefined {
     const [first] = this.current.kept as [Kept];
-    return this.head.entered > Math.max(first.entered, this.setUpInputs)
-      ? this.current.inputs[this.head.entered - 1]?.at
-      : undefined;
+    const at = this.current.inputs[this.head.entered - 1]?.at;
+    const isOwn = at !== undefined && this.head.entered > Math.max(first.entered, this.setUpInputs);
+    return isOwn && !(keptBefore(this.current, at) === first && this.isFar(at)) ? at : undefined;
   }
 
   /** The inputs up to the moment that is shown. */
@@ -286,15 +320,39 @@ export class History {
   }
 
   private at(branch: Branch, at: number): Playhead {
-    const head = this.keptBefore(branch, at);
-    head.replayTo(branch, Math.min(at, branch.end.at));
+    const head = this.headBefore(branch, at);
+    this.replayInSteps(head, branch, at)();
     return head;
   }
 
-  private keptBefore(branch: Branch, at: number): Playhead {
-    const isEarlier = (kept: Kept): boolean => kept.at <= at && !isBefore(branch.end, kept);
-    const from = branch.kept.findLast(isEarlier) ?? (branch.kept[0] as Kept);
+  private headBefore(branch: Branch, at: number): Playhead {
+    const from = keptBefore(branch, at);
     return new Playhead(this.secured(continueFrom(from.moment)), from.entered, from.pending);
+  }
+
+  private replayInSteps(head: Playhead, branch: Branch, at: number): Steps {
+    const from = head.cluster.now;
+    const to = Math.min(at, branch.end.at);
+    const keptEvery = branch.hasGaps && !this.isLarge ? GAP_MESSAGES : Number.POSITIVE_INFINITY;
+    let messages = 0;
+    let workMs = 0;
+    return (stop) => {
+      let isStopped = false;
+      const stops = (): boolean => {
+        isStopped = stop?.() === true;
+        return ++messages >= keptEvery || isStopped;
+      };
+      for (;;) {
+        const began = this.now();
+        head.replayTo(branch, to, stops);
+        workMs += this.now() - began;
+        if (isStopped) return (head.cluster.now - from) / (to - from || 1);
+        if (messages < keptEvery) return undefined;
+        this.checkpoints.fillGap(branch, head, workMs);
+        messages = 0;
+        workMs = 0;
+      }
+    };
   }
 
   private markEnd(): void {
@@ -340,6 +398,12 @@ export class History {
     return title;
   }
 
+  /** The time to which `undoLast` would go back. */
+  get lastChangeAt(): number | undefined {
+    const done = this.entered;
+    return done[startOfLastChange(done, this.cluster)]?.at;
+  }
+
   /** The last input has removed a cluster: a branch that is not shown ends just before it. */
   private keepRemovedWork(): void {
     const { current } = this;
@@ -359,8 +423,18 @@ export class History {
       forkedAt: at.at,
       ...upTo(parent, at, entered),
       lastChoice: this.cluster.kernel.choices.last,
+      savedChoices: parent.savedChoices,
+      hasGaps: parent.hasGaps,
     };
     this.all.push(this.current);
+    this.changes++;
+  }
+
+  /** Puts the shown branch of a loaded run back among its others. Branches that the replay has begun are among those. */
+  addBranches(shown: BranchPlace, others: readonly Branch[]): void {
+    Object.assign(this.current, shown);
+    this.all.splice(0, this.all.length, ...[this.current, ...others].sort((a, b) => a.id - b.id));
+    this.nextId = (this.all.at(-1) as Branch).id + 1;
     this.changes++;
   }
 

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/cluster.ts';
+import { loadAllParts } from '../../engine/parts.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { History } from './history.ts';
+
+loadAllParts();
 
 const namespace = (name: string): Act => ({
   act: 'apply',

@@ -16,8 +16,6 @@ export interface RecordedInput extends RunInput {
   failure?: CommandFailure | undefined;
   /** It was typed while this earlier command ran, and shares its result. */
   during?: RecordedInput;
-  /** One click has caused it and the input before it. */
-  joins?: boolean | undefined;
 }
 
 /** An act that is under way. */

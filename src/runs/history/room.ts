@@ -13,17 +13,18 @@ export const FULL: Outcome = {
 
 export const sizeOf = (input: Act): number => JSON.stringify(input).length + FRAME_CHARS;
 
-/** For an input, the size of all inputs up to it. Branches that share an input share those before it too. */
 const sizes = new WeakMap<RunInput, number>();
 
-/** How many characters the first so many inputs take in a file. */
-export function sizeUpTo(inputs: readonly RunInput[], count: number): number {
-  let known = count;
-  while (known > 0 && !sizes.has(inputs[known - 1] as RunInput)) known--;
-  let size = known === 0 ? 0 : (sizes.get(inputs[known - 1] as RunInput) as number);
-  for (const entered of inputs.slice(known, count)) {
-    size += sizeOf(entered.input);
-    sizes.set(entered, size);
-  }
-  return size;
+/** How many characters the inputs of all these branches take in a file, which has each shared input once. */
+export function sizeOfAll(branches: readonly { readonly inputs: readonly RunInput[] }[]): number {
+  const counted = new Set<RunInput>();
+  let all = 0;
+  for (const { inputs } of branches)
+    for (const entered of inputs.slice(inputs.findLastIndex((one) => counted.has(one)) + 1)) {
+      const size = sizes.get(entered) ?? sizeOf(entered.input);
+      sizes.set(entered, size);
+      counted.add(entered);
+      all += size;
+    }
+  return all;
 }

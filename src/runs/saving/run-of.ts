@@ -9,12 +9,13 @@ import { choicesToSave } from './saved-choices.ts';
 
 const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 }, lastChoice: undefined };
 
-const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInput): RunInput => ({
+export const savedInput = ({ at, after, input, refusal, failure, during, joins }: RecordedInput): RunInput => ({
   at,
   after,
   input,
   ...(refusal !== undefined && { refused: true }),
   ...((failure ?? during?.failure) !== undefined && { failed: true }),
+  ...(joins && { joins }),
 });
 
 /** With the digest and a summary of its end, so that whoever replays it can tell whether it ends the same. */
@@ -53,7 +54,7 @@ export function actsOf(known: Query & { ask: 'acts' }, branch: string, { script,
 }
 
 /** Whatever in a value can refer to a random choice. A patch may have a name as a key, and a node port as a number. */
-function wordsOf(value: unknown): string[] {
+export function wordsOf(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(wordsOf);
   return isFields(value) ? wordsOf(Object.entries(value)) : [String(value ?? '')];
 }

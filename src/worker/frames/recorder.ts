@@ -13,10 +13,11 @@ export interface Recorder {
   take(): RunRecord;
 }
 
-export function recordOf(cluster: SimulatedCluster): Recorder {
-  let messages: MessageView[] = [];
-  let captions: Caption[] = [];
-  let marks: readonly Mark[] = [];
+/** `earlier` is what had happened in the cluster before. */
+export function recordOf(cluster: SimulatedCluster, earlier?: RunRecord): Recorder {
+  let messages: readonly MessageView[] = earlier?.messages ?? [];
+  let captions: readonly Caption[] = earlier?.captions ?? [];
+  let marks: readonly Mark[] = earlier?.marks ?? [];
   const seconds = new Map<string, SecondTally>();
   const stop = cluster.observeEvents((events) => {
     messages = [...messages, ...events.happened].slice(-KEPT_MESSAGES);
@@ -28,7 +29,7 @@ export function recordOf(cluster: SimulatedCluster): Recorder {
   return {
     take() {
       stop();
-      return { messages, captions, marks, seconds: [...seconds.values()] };
+      return { ...earlier, messages, captions, marks, seconds: [...seconds.values()] };
     },
   };
 }

@@ -106,11 +106,11 @@ export class ShownRun {
   }
 
   /** Branches and kept moments, when there is something new to say of them. */
-  tellHistory(begun?: number): void {
+  tellHistory(begun?: number, undone?: string): void {
     const { history } = this;
     if (history === undefined || (this.told === history.changes && begun === undefined)) return;
     this.told = history.changes;
-    this.sender.post({ type: 'history', history: { ...history.view(), ...(begun !== undefined && { begun }) } });
+    this.sender.post({ type: 'history', history: { ...history.view(), ...(begun !== undefined && { begun, undone }) } });
   }
 
   close(): void {

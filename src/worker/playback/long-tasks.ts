@@ -1,6 +1,8 @@
 import type { FromWorker, ToWorker } from '../../model/channel/messages.ts';
 import type { Progress } from '../../model/protocol/playback.ts';
-import type { History } from '../../runs/history/history.ts';
+import type { RunRecord } from '../../model/runs/run.ts';
+import type { History, Steps } from '../../runs/history/history.ts';
+import { type Recorder, recordOf } from '../frames/recorder.ts';
 import type { Clock } from './real-time.ts';
 
 /** Work that takes seconds in a large cluster, and is therefore done between ticks. */
@@ -40,18 +42,30 @@ export class LongTasks {
     this.reportedAt = this.clock.now();
   }
 
-  /** Takes a history to another time, and then calls `show`. Only in a large cluster is that a long task. */
-  seek(history: History, at: number, branch: number | undefined, show: () => void): void {
-    const goOn = history.seekInSteps(at, branch);
-    if (goOn === undefined || !history.isLarge) {
+  /**
+   * Takes a history to another time, and then calls `show`. That is a long task only in a large cluster, or in a part of a
+   * loaded run that has not been replayed. A branch that the page has never seen comes with its record.
+   */
+  seek(history: History, at: number, branch: number | undefined, show: (record?: RunRecord) => void): void {
+    const isUnseen = history.branches.some(({ id, isUnseen }) => id === branch && isUnseen);
+    const isLong = history.isLarge || history.isFar(at, branch);
+    let recorder: Recorder | undefined;
+    const goOn = history.seekInSteps(at, branch, (cluster) => {
+      if (isUnseen) recorder = recordOf(cluster);
+    });
+    const arrive = (): void => show(recorder?.take());
+    if (goOn !== undefined && isLong) this.replay(goOn, arrive);
+    else {
       goOn?.();
-      show();
-      return;
+      arrive();
     }
+  }
+
+  replay(goOn: Steps, then: () => void): void {
     this.start({
       goOn: (stop) => {
         const done = goOn(stop);
-        return done === undefined ? show : { of: 'time', all: 100, done };
+        return done === undefined ? then : { of: 'time', all: 100, done };
       },
     });
   }

@@ -1,0 +1,70 @@
+/** A long session of free play, as the worker has it: the shop with its customers, and an action every 40 seconds. */
+import '../../src/engine/index.ts';
+import type { FromWorker, ToWorker } from '../../src/model/channel/messages.ts';
+import type { Query, QueryAnswers } from '../../src/model/channel/query.ts';
+import type { Act } from '../../src/model/protocol/act.ts';
+import { DEFAULT_CLUSTER } from '../../src/model/runs/run-start.ts';
+import { Host } from '../../src/worker/host.ts';
+
+const MINUTES = Number(process.env.MINUTES ?? 100);
+const ACTION_EVERY_MS = 40_000;
+const ACTIONS = (MINUTES * 60_000) / ACTION_EVERY_MS;
+
+const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
+
+/** One round of what a reader does. Undefined is Undo. */
+const roundOf = (app: string): (Act | undefined)[] => [
+  typed(`kubectl create deployment ${app} --image=nginx:1.27 --replicas=3`),
+  typed(`kubectl expose deployment ${app} --port=80`),
+  typed(`kubectl set image deployment/${app} nginx=nginx:1.28`),
+  typed('kubectl get pods -o wide'),
+  typed('kubectl rollout restart deployment shop'),
+  { act: 'inject', fault: { kind: 'node-reboot', target: 'kind-worker2' } },
+  typed(`kubectl scale deployment ${app} --replicas=6`),
+  undefined,
+  typed(`kubectl delete pod -l app=${app} --wait=false`),
+  typed(`kubectl delete deployment,service ${app}`),
+];
+
+/** A host that measures its work with the real clock, and never waits for a timer. */
+class Worker {
+  readonly #due: (() => void)[] = [];
+  readonly #last = new Map<FromWorker['type'], FromWorker>();
+  readonly #host = new Host(
+    (message) => this.#last.set(message.type, message),
+    { now: () => performance.now(), after: (_, call) => void this.#due.push(call) },
+    { outlives: true },
+  );
+
+  send(...messages: ToWorker[]): void {
+    for (const message of messages) this.#host.receive(message);
+    while (this.#due.length > 0) this.#due.shift()?.();
+    const stopped = this.#last.get('stopped');
+    if (stopped?.type === 'stopped') throw new Error(stopped.message);
+  }
+
+  ask<Q extends Query>(query: Q): QueryAnswers[Q['ask']] {
+    this.send({ type: 'query', id: 0, query });
+    const said = this.#last.get('answer');
+    return (said?.type === 'answer' ? said.answer : undefined) as QueryAnswers[Q['ask']];
+  }
+}
+
+/** The heap after each quarter of the run, in MB. */
+export function heapOfLongRun(): Record<string, number> {
+  const worker = new Worker();
+  const heap: Record<string, number> = {};
+  worker.send({ type: 'create', options: DEFAULT_CLUSTER, hasShop: true, playing: false, speed: 'story' });
+  worker.send({ type: 'freePlay', isOn: true, isBrisk: true });
+  for (let done = 1; done <= ACTIONS; done++) {
+    const input = roundOf(`app-${Math.floor((done - 1) / 10)}`)[(done - 1) % 10];
+    worker.send(input ? { type: 'input', id: done, input, joins: false } : { type: 'undo' }, { type: 'pause' });
+    worker.ask({ ask: 'lastAnswer' });
+    worker.send({ type: 'advance', ms: ACTION_EVERY_MS });
+    if (done % Math.round(ACTIONS / 5) > 0) continue;
+    globalThis.gc?.();
+    heap[`minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = process.memoryUsage().heapUsed / 2 ** 20;
+  }
+  (globalThis as any).W = worker;
+  return heap;
+}
