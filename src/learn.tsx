@@ -1,9 +1,10 @@
 import { translated } from './lessons/format/overlay.ts';
-import { FREE_PLAY } from './ui/features/runs/kept.ts';
+import { hasFreePlay } from './ui/features/runs/kept.ts';
 import { isStopInAddress, NEWCOMER } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline/keep-used.ts';
-import { store, stored } from './ui/kit/stored.ts';
+import { whenErased } from './ui/kit/storage/erased.ts';
+import { store } from './ui/kit/stored.ts';
 import { type PageData, titleOf } from './ui/pages/learn/catalogue.ts';
 import { Learn, loadPlaying } from './ui/pages/learn/Learn.tsx';
 import { keepProgress } from './ui/pages/learn/progress/progress.ts';
@@ -26,7 +27,7 @@ const data = { ...place, catalogue: translated(catalogue), lesson: translated(le
 document.title = titleOf(data);
 
 const chosen = readPreferences(() => localStorage);
-const knowsFreePlay = Object.keys(chosen).length > 0 || stored('sessionStorage', FREE_PLAY);
+const knowsFreePlay = Object.keys(chosen).length > 0 || hasFreePlay();
 if (!knowsFreePlay) store('localStorage', NEWCOMER, 'yes');
 
 // Lessons are written for the main steps, whatever was chosen for free play.
@@ -34,6 +35,7 @@ preferences.setState({ ...chosen, telling: 'gist' });
 showTheme(document.documentElement, preferences.getState().theme);
 keepForOffline();
 keepProgress();
+whenErased();
 // The Back button may bring this page back as it was before a lesson.
 addEventListener('pageshow', keepProgress);
 

@@ -24,6 +24,8 @@ export interface WorkerSourceOptions {
 /** A starting engine would slow down the recorded first picture on a computer with two cores. The fonts load meanwhile. */
 const FIRST_PICTURE_MS = 300;
 
+const CHANGING: ReadonlySet<ToWorker['type']> = new Set(['input', 'undo', 'renameBranch', 'deleteBranch']);
+
 let reducedMotion: MediaQueryList | undefined;
 
 /** Whether the reader's system asks to leave out motion. */
@@ -65,7 +67,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     if (held !== undefined) return void held.push(message);
     const fallback = (reason: string): void => emit({ type: 'fallback', reason });
     const missing = (reason: string): void => emit({ type: 'missing', reason });
-    line ??= openLine({ hear: hearEngine, fallback, missing }, inPage);
+    line ??= openLine({ hear: hearEngine, fallback, missing, died: () => emit({ type: 'died' }) }, inPage);
     line.post(message);
   };
 
@@ -81,7 +83,9 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
 
   const { send, holdUntil } = holdingInputs((message) => {
     isConnected = true;
+    if (message.type === 'create' || message.type === 'load') emit({ type: 'replacing' });
     for (const one of [message, ...settings.splice(0)]) standIn.post(one);
+    if (CHANGING.has(message.type)) emit({ type: 'changed' });
   });
 
   const configure = (message: ToWorker): void => {

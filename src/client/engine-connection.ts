@@ -5,6 +5,7 @@ import engineUrl from '../worker/engine.worker.ts?worker&url';
 import { joinPieces, type Piece } from '../worker/frames/frame-pieces.ts';
 import type { EngineScope } from '../worker/open.ts';
 import { takeEarlyEngine } from './early-engine.ts';
+import { watchdog } from './watchdog.ts';
 import { workerAddresses } from './worker-addresses.ts';
 
 /** What carries messages to an engine. */
@@ -14,13 +15,16 @@ export interface EngineConnection {
 }
 
 type Hear = (message: FromWorker) => void;
-type Way = (hear: Hear, fail: (reason: string) => void) => EngineConnection;
+type Way = (hear: Hear, fail: (reason: string) => void, died: () => void) => EngineConnection;
 
 /**
  * The build makes one classic script of the engine, which a sandboxed frame may load from any server; the development
  * server has modules.
  */
 const isModule = import.meta.env.DEV;
+
+/** Names the engine's build. The development server's engine may change from one load to the next. */
+export const ENGINE_BUILD = isModule ? String(Math.random()) : engineUrl;
 
 /** Who wants to know how it went. */
 export interface LineListeners {
@@ -29,10 +33,12 @@ export interface LineListeners {
   fallback(reason: string): void;
   /** It runs nowhere. */
   missing(reason: string): void;
+  /** Its worker has ended, or no longer answers. */
+  died?(): void;
 }
 
 /** Opens the line to an engine: in a worker if one can start, however long that takes; else in this thread. */
-export function openLine({ hear, fallback, missing }: LineListeners, wantsPage = false): EngineConnection {
+export function openLine({ hear, fallback, missing, died }: LineListeners, wantsPage = false): EngineConnection {
   /** What was said to an engine that is not known to live: the next one has to hear it too. */
   let said: ToWorker[] | undefined = [];
   let line: EngineConnection | undefined;
@@ -55,6 +61,10 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
           if (said === undefined) return;
           opened.close();
           attempt(others, why);
+        },
+        () => {
+          opened.close();
+          died?.();
         },
       );
       line = opened;
@@ -83,15 +93,23 @@ export function openLine({ hear, fallback, missing }: LineListeners, wantsPage =
 const tellPageOfMissing = (): void => void globalThis.dispatchEvent?.(new Event(ENGINE_MISSING));
 
 function inWorker(addressOf: () => string): Way {
-  return (hear, fail) => {
+  return (hear, fail, died) => {
     const early = takeEarlyEngine();
     const worker = early?.worker ?? new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
-    const join = joinPieces(hear);
+    const dog = watchdog(() => worker.postMessage('ping'), died);
+    const join = joinPieces((message) => {
+      dog.hear(message.type === 'alive' ? message.lock : undefined);
+      hear(message);
+    });
     worker.onmessage = (event: MessageEvent<Piece>) => join(event.data);
     queueMicrotask(() => early?.said.forEach(join));
     // What goes wrong once it speaks, it says itself.
     worker.onerror = (event) => fail(event.message || 'the worker could not be started');
-    return { post: (message) => worker.postMessage(message), close: () => worker.terminate() };
+    const close = (): void => {
+      dog.stop();
+      worker.terminate();
+    };
+    return { post: (message) => worker.postMessage(message), close };
   };
 }
 

@@ -89,6 +89,7 @@ export const answered = (view: View, { cluster, state }: WatchedCluster, focus: 
         query.ask === 'call' ||
         query.ask === 'lastAnswer' ||
         query.ask === 'prognoses' ||
+        query.ask === 'ownRun' ||
         query.ask === 'resumePoint'
       )
         throw new Error(`A view cannot ask for ${query.ask}.`);

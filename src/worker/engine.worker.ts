@@ -14,7 +14,11 @@ if ('document' in self) {
   const tell = openEngine((message) => {
     for (const piece of piecesOf(message)) scope.postMessage(piece);
   });
-  scope.onmessage = (event: MessageEvent<ToWorker>) => tell(event.data);
+  const sayAlive = (lock?: string): void => scope.postMessage({ type: 'alive', lock } satisfies FromWorker);
+  scope.onmessage = ({ data }: MessageEvent<ToWorker | 'ping'>) => (data === 'ping' ? sayAlive() : tell(data));
   reportLoadsWhenAsked();
-  scope.postMessage({ type: 'alive' } satisfies FromWorker);
+  sayAlive();
+  // See src/client/watchdog.ts. An insecure page has no locks, and a sandboxed frame is refused them.
+  const lock = `orrery.engine ${Math.random()}`;
+  navigator.locks?.request(lock, () => new Promise(() => sayAlive(lock))).catch(() => sayAlive());
 }

@@ -78,8 +78,8 @@ export type ToWorker =
   | { readonly type: 'query'; readonly id: number; readonly query: Query };
 
 export type FromWorker =
-  /** Said first: it has started, and hears. */
-  | { readonly type: 'alive' }
+  /** Said first, and in answer to a `ping`: it has started, and hears. It holds the Web Lock `lock` until it ends. */
+  | { readonly type: 'alive'; readonly lock?: string }
   | EngineEvent
   | ({ readonly type: 'inputDone'; readonly id: number } & Outcome)
   | { readonly type: 'answer'; readonly id: number; readonly answer: QueryAnswers[keyof QueryAnswers] };

@@ -29,7 +29,7 @@ export interface ClusterSource {
   holdInputs?(until: Promise<unknown>): void;
   /** Names the nodes of a large cluster whose agents are reported in frames. */
   inspect?(nodes: readonly string[]): void;
-  /** Replaces the cluster with the replay of a run. With a resume point, the run's past before it cannot be shown. */
+  /** Replaces the cluster with the replay of a run. A resume point spares the replay up to there. */
   load(run: Run, resumePoint?: string): void;
   /**
    * Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. The acts of a click say
@@ -153,5 +153,9 @@ export type SourceEvent =
   | Exclude<EngineEvent, { type: 'frame' }>
   /** No worker could start, so the engine runs in the page's own thread. */
   | { readonly type: 'fallback'; readonly reason: string }
+  /** The engine's worker has ended, or no longer answers. */
+  | { readonly type: 'died' }
+  /** The page has just sent something that changes the run, or is about to ask for another run. Queries are answered in order. */
+  | { readonly type: 'changed' | 'replacing' }
   /** The engine could not start at all. */
   | { readonly type: 'missing'; readonly reason: string };

@@ -1,5 +1,14 @@
 type Where = 'localStorage' | 'sessionStorage';
 
+let isStopped = false;
+
+/** The reader has deleted everything, and what this page still knows must not come back. */
+export function stopStoring(): void {
+  isStopped = true;
+}
+
+export const mayStore = (): boolean => !isStopped;
+
 /** A text that the browser keeps; undefined when there is none, or no storage is allowed. */
 export function stored(where: Where, key: string): string | undefined {
   try {
@@ -9,10 +18,10 @@ export function stored(where: Where, key: string): string | undefined {
   }
 }
 
-/** The keys in `localStorage` that begin so. */
-export function storedKeys(prefix: string): string[] {
+/** The keys that begin so. */
+export function storedKeys(prefix: string, where: Where = 'localStorage'): string[] {
   try {
-    const { localStorage: all } = window;
+    const all = window[where];
     return Array.from({ length: all.length }, (_, i) => all.key(i) ?? '').filter((key) => key.startsWith(prefix));
   } catch {
     return [];
@@ -26,7 +35,7 @@ export function storedKeys(prefix: string): string[] {
 export function store(where: Where, key: string, text?: string): boolean {
   try {
     if (text === undefined) window[where].removeItem(key);
-    else window[where].setItem(key, text);
+    else if (mayStore()) window[where].setItem(key, text);
     return true;
   } catch {
     return false;

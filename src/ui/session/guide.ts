@@ -8,6 +8,7 @@ import type { Session } from './session.ts';
 
 /** The lesson that is open, as free play sees it. */
 export interface Guide {
+  readonly title?: string | undefined;
   /** It keeps its place while the cluster is used for something else. */
   readonly isHeld: boolean;
   /** It has stopped the clock to wait for the reader. */

@@ -8,6 +8,7 @@ import { KEPT_SKIPS } from './playback.ts';
 import { say } from './said.ts';
 import type { Session } from './session.ts';
 import { hearStory } from './story.ts';
+import { TEXT } from './text.ts';
 
 /** Branches of the same name are numbered, as in "what if (2)". */
 const WITHOUT_NUMBER = /^.*?(?=(?: \(\d+\))?$)/;
@@ -59,6 +60,10 @@ export function receive(session: Session, event: SourceEvent): void {
       break;
     case 'fallback':
       playback.setState({ fallback: event.reason });
+      break;
+    case 'died':
+      playback.setState({ missing: TEXT.engineDied, fallback: undefined, making: false, rate: 0 });
+      past.setState({ loading: undefined });
       break;
     case 'missing':
       playback.setState({ missing: event.reason, fallback: undefined });

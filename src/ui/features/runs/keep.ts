@@ -1,70 +1,208 @@
-import { store, stored } from '../../kit/stored.ts';
+/** Stores every cluster that a page shows as an entry of its own, so that no cluster ever takes the place of another. */
+import { ENGINE_BUILD } from '../../../client/engine-connection.ts';
+import { type Saving, WorkStorage } from '../../kit/storage/work-storage.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
-import { isOwnRun } from '../../session/authorship.ts';
+import { isOwnRun, markOwnFrom } from '../../session/authorship.ts';
+import { draftsStore, readDrafts } from '../../session/drafts.ts';
 import { guideOf } from '../../session/guide.ts';
-import { say } from '../../session/said.ts';
+import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { FREE_PLAY, keptUnder, keyOf } from './kept.ts';
-import { TEXT } from './later-text.ts';
-import { followMoment } from './moment.ts';
+import { clusterOfReleased, newId } from './clusters.ts';
+import { contentsOf } from './contents.ts';
+import { forgetPointers, pointTo, repoint } from './kept.ts';
+import { draftsNow, follow, sightNow } from './moment.ts';
 import type { Moment } from './read.ts';
+import { releasedWork } from './released.ts';
+import { restartPage } from './restart.ts';
+import { beforeLeaving, Saver } from './saver.ts';
+import { CLUSTER_FORMAT, type Contents, type StoredCluster, storedCluster } from './stored-cluster.ts';
 
-/** Browsers give a tab room for about five million. */
-const MOST_CHARACTERS = 4_500_000;
+/** The page in which work is kept. */
+export interface Place {
+  /** Under which the tab remembers its cluster. Nothing is kept while there is none. */
+  addressOf(): string | undefined;
+  readonly isLearn?: boolean;
+}
 
-/** Keeps what is shown under the address, until the returned function is called; without an address nothing is kept. */
-export function keepWork(session: Session, addressOf: () => string | undefined): () => void {
-  let isWarned = false;
-  const isWanted = (): boolean =>
-    addressOf() !== undefined && session.past.getState().loading === undefined && !guideOf(session)?.isUnderWay;
-  const take = (moment: Moment): void => {
-    const address = addressOf() as string;
-    const guide = guideOf(session);
-    // The address alone makes such a cluster again.
-    if (session.mirror.run === 1 && moment.inputs.length === 0 && guide === undefined) forget(address);
-    else if (!keep(address, moment, isOwnRun(session), guide?.isUnsolved ?? false) && !isWarned) {
-      say(session, TEXT.tooLargeForReload);
-      isWarned = true;
+/** The stored cluster that the page writes to. */
+interface Entry {
+  readonly id: string;
+  /** The number of its run in this page. */
+  readonly run: number;
+  readonly isOwn: boolean;
+  readonly storage: WorkStorage<StoredCluster>;
+  readonly saver: Saver<StoredCluster>;
+  newest?: StoredCluster;
+}
+
+/** A run as the engine has answered with it, and the page as it was when it asked. */
+interface Taken {
+  readonly run: number;
+  readonly address: string;
+  readonly moment: Moment;
+  readonly contents: Contents;
+  readonly hasOnlySetUp: boolean;
+}
+
+/** Shows a stored run. It resolves to false if the reader has cancelled that, or the run does not fit the page. */
+type Show = (text: string, resumePoint: string | undefined) => Promise<boolean>;
+
+export const keeperOf = perSession((session) => new Keeper(session));
+
+export class Keeper {
+  readonly #session: Session;
+  #entry: Entry | undefined;
+  /** How many stored clusters are being opened. Such a run has its entry already. */
+  #opening = 0;
+  /** The tab goes on pointing to a cluster that it could not open. */
+  #hasTriedToOpen = false;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** The id of the shown cluster, once it is stored. */
+  get shownId(): string | undefined {
+    return this.#entry?.run === this.#session.mirror.run ? this.#entry.id : undefined;
+  }
+
+  /** Keeps what is shown from now on, until the returned function is called. */
+  start(place: Place): () => void {
+    const session = this.#session;
+    const keeping = new AbortController();
+    const isWanted = (): boolean =>
+      !keeping.signal.aborted && place.addressOf() !== undefined && !guideOf(session)?.isUnderWay;
+    const ask = (): Promise<Taken | undefined> => this.#ask(place);
+    const stopFollowing = follow(session, ask, (taken) => taken && this.#take(taken), isWanted);
+    const stopHearing = session.source.subscribe(({ type }) => {
+      if (type === 'died') this.#restart();
+      // The engine answers in order, so an act is saved before it shows any output.
+      const isUrgent = type === 'replacing' || (type === 'changed' && !session.mirror.isCrowded);
+      if (isUrgent && session.mirror.run > 0 && isWanted()) void ask().then((taken) => taken && this.#take(taken, true));
+    });
+    const saveAtOnce = (): void => void (isWanted() && this.#saveAtOnce());
+    beforeLeaving(saveAtOnce, keeping.signal);
+    return () => {
+      saveAtOnce();
+      keeping.abort();
+      stopFollowing();
+      stopHearing();
+    };
+  }
+
+  /** Opens a stored cluster, which this tab then goes on writing. Unless it is shown, it stays exactly as it is. */
+  async open(id: string, show: Show): Promise<'shown' | 'notShown' | 'gone'> {
+    const session = this.#session;
+    const storage = new WorkStorage(CLUSTER_FORMAT, id);
+    this.#opening++;
+    try {
+      const released = releasedWork().find(({ key }) => key === id);
+      const kept = released ? undefined : await storage.take();
+      const cluster = released ? clusterOfReleased(released) : CLUSTER_FORMAT.read(kept?.text ?? '');
+      if (cluster === undefined) return 'gone';
+      this.#hasTriedToOpen = true;
+      const { moment, summary } = cluster;
+      const point = kept?.resume?.build === ENGINE_BUILD ? kept.resume.point : undefined;
+      if (!(await show(JSON.stringify(moment), point))) return 'notShown';
+      if (summary.isOwn) markOwnFrom(session, session.mirror.run);
+      draftsStore(session).setState(readDrafts(moment.drafts));
+      const entry = this.#begin(session.mirror.run, summary.isOwn, released ? undefined : { id, storage });
+      entry.newest = cluster;
+      return 'shown';
+    } finally {
+      this.#opening--;
+      if (this.#entry?.storage !== storage) storage.close();
     }
-  };
-  return followMoment(session, take, isWanted);
-}
-
-function forget(address: string): void {
-  store('sessionStorage', keyOf(address));
-  if (keptUnder(FREE_PLAY)?.address === address) store('sessionStorage', FREE_PLAY);
-}
-
-/** False when it is too large for any browser. */
-function keep(address: string, moment: Moment, isOwn: boolean, isUnsolved: boolean): boolean {
-  const text = [address, JSON.stringify(moment), JSON.stringify({ isOwn, isUnsolved })].join('\n');
-  if (text.length > MOST_CHARACTERS) return false;
-  reportSaving('run', moment.sight.lesson === undefined ? writeFreePlay(address, text) : write(keyOf(address), text));
-  return true;
-}
-
-function writeFreePlay(address: string, text: string): boolean {
-  const other = keptUnder(FREE_PLAY)?.address;
-  if (other !== undefined && other !== address) {
-    const moved = stored('sessionStorage', FREE_PLAY);
-    store('sessionStorage', FREE_PLAY);
-    store('sessionStorage', keyOf(other), moved);
   }
-  store('sessionStorage', keyOf(address));
-  return write(FREE_PLAY, text);
+
+  /** Undefined if another run has taken the place of this one meanwhile. */
+  async #ask({ addressOf, isLearn }: Place): Promise<Taken | undefined> {
+    const session = this.#session;
+    const { run } = session.mirror;
+    const address = addressOf() as string;
+    if (this.#opening > 0 && run !== this.#entry?.run) return undefined;
+    const sight = sightNow(session);
+    const drafts = draftsNow(session);
+    const contents = { ...contentsOf(session), page: isLearn ? location.href : undefined };
+    const answer = await session.source.query({ ask: 'ownRun', isQuick: true, sight });
+    if (answer?.number !== run) return undefined;
+    return { run, address, contents, moment: { ...answer.run, sight, drafts }, hasOnlySetUp: answer.hasOnlySetUp };
+  }
+
+  #take({ run, address, moment, contents, hasOnlySetUp }: Taken, isUrgent = false): void {
+    const { lesson } = contents;
+    let entry = this.#entry;
+    if (entry === undefined || entry.run < run) {
+      // The address alone makes such a cluster again.
+      if (run === 1 && hasOnlySetUp && lesson === undefined && moment.drafts === undefined) {
+        if (!this.#hasTriedToOpen) forgetPointers((pointer) => pointer.address === address);
+        return;
+      }
+      entry = this.#begin(run, isOwnRun(this.#session, run));
+    }
+    if (entry.run !== run) return;
+    entry.newest = storedCluster(moment, entry.isOwn, contents);
+    if (isUrgent) entry.storage.saveAtOnce(entry.newest);
+    pointTo({ address, id: entry.id, isResumed: lesson?.isUnsolved }, lesson === undefined);
+    save(entry, entry.newest);
+  }
+
+  /** From now on the page writes to a new entry, or to one that it has taken. */
+  #begin(run: number, isOwn: boolean, taken?: Pick<Entry, 'id' | 'storage'>): Entry {
+    const id = taken?.id ?? newId();
+    const storage = taken?.storage ?? new WorkStorage(CLUSTER_FORMAT, id, true);
+    const report = (saving: Saving): void => {
+      if (saving === 'taken') this.#fork(entry);
+      else if (entry === this.#entry) reportSaving('run', saving === 'saved');
+    };
+    const saver = new Saver({ storage, build: ENGINE_BUILD, takePoint: () => this.#takePoint(), report });
+    const entry: Entry = { id, run, isOwn, storage, saver };
+    storage.onTaken(() => this.#fork(entry));
+    this.#entry?.storage.close();
+    this.#entry = entry;
+    return entry;
+  }
+
+  /** Another tab has opened the cluster, as a duplicated tab does. This one goes on with a copy. */
+  #fork(taken: Entry): void {
+    if (taken !== this.#entry) return;
+    taken.saver.stop();
+    const copy = this.#begin(taken.run, taken.isOwn);
+    copy.newest = taken.newest;
+    this.#saveAtOnce();
+    repoint(taken.id, copy.id);
+    if (copy.newest) save(copy, copy.newest);
+  }
+
+  /** A lesson goes back to earlier moments by itself, and is marked by what has happened, so it is always replayed. */
+  async #takePoint(): Promise<string | null> {
+    const session = this.#session;
+    if (guideOf(session) !== undefined) return null;
+    return session.source.query({ ask: 'resumePoint', record: { ...session.mirror.record, messages: [] } });
+  }
+
+  /** The engine may have no time left to answer, but the editor's text is known here. */
+  #saveAtOnce(): void {
+    const session = this.#session;
+    const entry = this.#entry;
+    if (entry?.newest === undefined) return;
+    const { moment, summary } = entry.newest;
+    const now = entry.run === session.mirror.run ? { drafts: draftsNow(session) } : {};
+    entry.newest = storedCluster({ ...moment, ...now }, entry.isOwn, summary);
+    entry.storage.saveAtOnce(entry.newest);
+  }
+
+  /** A run that has ended the worker while it was opened would do so again. */
+  #restart(): void {
+    this.#saveAtOnce();
+    if (this.#opening === 0) restartPage(this.#session, this.#entry?.newest?.moment);
+  }
 }
 
-/** When the storage is full, the work at other addresses makes room for what the reader is doing now. */
-function write(key: string, text: string): boolean {
-  try {
-    sessionStorage.setItem(key, text);
-    return true;
-  } catch (error) {
-    // Storage is forbidden, as in a sandbox: making room would not help.
-    if ((error as Error).name !== 'QuotaExceededError') return false;
-    const other = Object.keys(sessionStorage).find((one) => one !== key && one.startsWith(keyOf('')));
-    if (other === undefined) return false;
-    sessionStorage.removeItem(other);
-    return write(key, text);
-  }
+function save({ saver }: Entry, cluster: StoredCluster): void {
+  const { inputs, name, branches, shown, sight, drafts } = cluster.moment;
+  const acts = `${inputs.length} ${branches?.shown.id}`;
+  const names = branches?.others.map((branch) => branch.name);
+  const results = inputs.filter(({ refused, failed }) => refused || failed).length;
+  void saver.save(cluster, acts, JSON.stringify([name, names, results, shown, sight, drafts, cluster.summary.workloads]));
 }

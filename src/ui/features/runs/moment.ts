@@ -3,6 +3,8 @@
 import { isSystemKey } from '../../../model/objects/keys.ts';
 import { runToPayload } from '../../../runs/file/run-file.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
+import { unsavedWork } from '../../kit/unsaved.ts';
+import { type Drafts, draftsStore, hasDrafts } from '../../session/drafts.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { dismissMenu } from '../../session/dismissed-menu.ts';
 import { closeLesson, guideOf, guideStore, lessonSupport } from '../../session/guide.ts';
@@ -25,6 +27,23 @@ export async function takeMoment(session: Session, isQuick = false): Promise<Mom
       : runThatStopped(session);
   if (!run) throw new Error('there is no run');
   return { ...run, sight };
+}
+
+/** The same with every branch and the editor's text. It is the user's own copy, and must never be shared. */
+export async function takeOwnCopy(session: Session): Promise<Moment> {
+  const sight = sightNow(session);
+  const drafts = draftsNow(session);
+  const run =
+    session.playback.getState().stopped === undefined
+      ? (await session.source.query({ ask: 'ownRun', sight }))?.run
+      : runThatStopped(session);
+  if (!run) throw new Error('there is no run');
+  return { ...run, sight, drafts };
+}
+
+export function draftsNow(session: Session): Drafts | undefined {
+  const drafts = draftsStore(session).getState();
+  return hasDrafts(drafts) ? drafts : undefined;
 }
 
 /** A link should stay short, and a longer map scrolls anyway. */
@@ -51,15 +70,17 @@ export function sightNow(session: Session): Sight {
 /** The end of an address that opens a moment. */
 export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${await runToPayload(moment)}`;
 
-/** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
-export async function openMoment(session: Session, text: string): Promise<void> {
-  const { picture, ...moment } = readMoment(text);
+/** Shows a saved moment, or a plain run. If that is cancelled (false) or rejects with a sentence, what was shown stays. */
+export async function openMoment(session: Session, text: string, resumePoint?: string): Promise<boolean> {
+  const { picture, drafts, ...moment } = readMoment(text);
+  if (unsavedWork.getState().includes('run') && !confirm(RUNS.replacesUnsaved)) throw new Error(RUNS.notReplaced);
   if (sharing(session).isLive && !mayShare(moment)) throw new Error(SHARE.keptPrivate);
   session.past.setState({ picture });
   const { telling, lesson } = moment.sight;
   const openLesson = lesson === undefined ? undefined : await lessonSupport()?.fetchSaved(session, moment.sight);
   if (telling !== undefined) tell(session, telling);
-  if (!(await loadRun(session, moment))) return;
+  if (!(await loadRun(session, moment, resumePoint))) return false;
+  if (drafts !== undefined) draftsStore(session).setState(drafts);
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   keepRowOrder(session, { order: sight.rows, arrivals: sight.rows });
@@ -70,6 +91,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   select(session, sight.selection ?? null);
   dismissMenu(session);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
+  return true;
 }
 
 /** A moment is taken no more often than that; a large one less often. */
@@ -79,11 +101,17 @@ const AT_REST_MS = 3_000;
 const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
-/**
- * Hands over the moment at once after an act and shortly after any other change, until the returned function is called.
- * The sight is noted before the engine answers with the run, so `isWanted` has to hold at both times.
- */
-export function followMoment(session: Session, take: (moment: Moment) => unknown, isWanted = () => true): () => void {
+/** Hands over the moment at once after an act and shortly after any other change, until the returned function is called. */
+export const followMoment = (session: Session, take: (moment: Moment) => unknown, isWanted = () => true): (() => void) =>
+  follow(session, () => takeMoment(session, true), take, isWanted);
+
+/** The same for whatever `ask` gives. The sight is noted before the engine answers, so `isWanted` has to hold at both times. */
+export function follow<Taken>(
+  session: Session,
+  ask: () => Promise<Taken>,
+  take: (taken: Taken) => unknown,
+  isWanted: () => boolean,
+): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let waitMs = EVERY_MS;
   let isTaking = false;
@@ -96,9 +124,9 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     isTaking = session.mirror.isCrowded;
     const asked = performance.now();
     takenAt = asked;
-    const moment = await takeMoment(session, true);
+    const taken = await ask();
     const began = isTaking ? asked : performance.now();
-    if (isWanted()) await take(moment);
+    if (isWanted()) await take(taken);
     waitMs = clamp((performance.now() - began) / SHARE_OF_TIME, EVERY_MS, LONGEST_MS);
     isTaking = false;
     if (isStale) changed();
@@ -117,7 +145,7 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     if (!isOnlyOlder || performance.now() - takenAt > AT_REST_MS) changed();
   };
   const stops = [
-    ...[guideStore(session), session.view, session.camera, session.past].map((store) => store.subscribe(changed)),
+    ...[guideStore(session), session.view, session.camera, session.past, draftsStore(session)].map((store) => store.subscribe(changed)),
     session.playback.subscribe(played),
     session.mirror.subscribe('marks', () => {
       changed();

@@ -6,6 +6,7 @@ import { readRun } from '../../../runs/file/run-file.ts';
 import type { Drawing } from '../../../scene/figure/drawing.ts';
 import { has, type Shape } from '../../kit/has-shape.ts';
 import type { Camera } from '../../session/camera.ts';
+import { type Drafts, readDrafts } from '../../session/drafts.ts';
 import type { SavedGuide } from '../../session/guide.ts';
 import { TELLINGS } from '../../session/preferences.ts';
 
@@ -25,6 +26,8 @@ export interface Sight extends SavedGuide {
 /** A saved run with further fields, which versions that do not know them pass over. */
 export interface Moment extends Run {
   readonly sight: Sight;
+  /** The editor's tabs. Only the user's own copies have them. */
+  readonly drafts?: Drafts | undefined;
   /** What the stage showed. Only links to long runs have it, and whoever paints it lets only plain shapes through. */
   readonly picture?: Drawing | undefined;
 }
@@ -32,7 +35,7 @@ export interface Moment extends Run {
 /** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
 export function readMoment(text: string): Moment {
   const run = readRun(text);
-  const { sight: given, picture } = JSON.parse(text);
+  const { sight: given, picture, drafts } = JSON.parse(text);
   const { telling, selection, view, layers, rows, camera, lesson, detour } = Object(given);
   const sight: Sight = {
     ...(TELLINGS.includes(telling) && { telling }),
@@ -44,7 +47,7 @@ export function readMoment(text: string): Moment {
     ...(lesson !== undefined && { lesson }),
     ...(detour !== undefined && { detour }),
   };
-  return { ...run, sight, ...(Array.isArray(picture?.groups) && { picture }) };
+  return { ...run, sight, ...(Array.isArray(picture?.groups) && { picture }), ...(drafts && { drafts: readDrafts(drafts) }) };
 }
 
 const SELECTIONS = new Map<string, Shape>([

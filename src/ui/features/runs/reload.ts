@@ -1,32 +1,44 @@
+import { createStore } from 'zustand/vanilla';
+import { whenErased } from '../../kit/storage/erased.ts';
 import { store, stored } from '../../kit/stored.ts';
-import { markOwnFrom } from '../../session/authorship.ts';
 import { guideOf } from '../../session/guide.ts';
+import { expectRun } from '../../session/load-run.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
-import { addressNow, type Kept } from './kept.ts';
-import { loadRunText } from './runs.ts';
+import { addressNow, hasReturned } from './kept.ts';
+import { takeRestart } from './restart.ts';
 import { TEXT } from './text.ts';
 import { keepViewInAddress } from './view-address.ts';
 
-/** Stored if the clock was running when the page was left. */
+/** Stored if the clock was running, or the page was presenting, when it was left. */
 const PLAYING = 'orrery.playing';
+const PRESENTING = 'orrery.presenting';
 
-/** Shows the kept work again, if there is any; from then on what is shown is kept. */
-export async function keepForReload(session: Session, before: Kept | undefined): Promise<void> {
+/** Whether the page shows none of the reader's earlier clusters, and may offer one. */
+export const mayOfferEarlier = createStore<boolean>(() => false);
+
+/** Shows the tab's cluster again, if it `isResumed`. From then on what is shown is kept. */
+export async function keepForReload(session: Session, isResumed: boolean): Promise<void> {
   const { address } = session.view.getState();
-  if (before !== undefined) await bringBack(session, before);
+  const restart = takeRestart();
+  whenErased();
+  if (hasReturned() && stored('sessionStorage', PRESENTING)) session.view.setState({ presenting: true });
+  addEventListener('pagehide', () => store('sessionStorage', PRESENTING, yesIf(session.view.getState().presenting)));
+  const isBack = isResumed && (await bringBack(session, restart?.wasPlaying));
   // The view that an address names counts for more than the one that was kept.
-  if (before !== undefined && /[?&]view=/.test(location.search)) openView(session, address);
+  if (isBack && /[?&]view=/.test(location.search)) openView(session, address);
   keepViewInAddress(session);
   // There is nothing to keep before that, and the engine needs the connection.
   await untilRunning(session);
-  addEventListener('pagehide', () =>
-    store('sessionStorage', PLAYING, session.playback.getState().playing ? 'yes' : undefined),
-  );
-  (await import('./keep.ts')).keepWork(session, addressNow);
+  if (restart !== undefined) say(session, TEXT.restarted);
+  addEventListener('pagehide', () => store('sessionStorage', PLAYING, yesIf(session.playback.getState().playing)));
+  (await import('./keep.ts')).keeperOf(session).start({ addressOf: addressNow });
+  mayOfferEarlier.setState(!isBack, true);
 }
+
+const yesIf = (isSo: boolean): string | undefined => (isSo ? 'yes' : undefined);
 
 /** Resolves once the engine has loaded and sent its first frame. */
 export function untilRunning({ mirror }: Session): Promise<void> {
@@ -42,12 +54,20 @@ export function untilRunning({ mirror }: Session): Promise<void> {
   });
 }
 
-async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {
-  await loadRunText(session, moment, TEXT.beforeReload);
-  const { error, missed, failing, isCancelled } = session.past.getState().loaded ?? {};
-  if (isOwn) markOwnFrom(session, session.mirror.run);
-  if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;
+/** Resolves to whether the tab's cluster is shown. */
+async function bringBack(
+  session: Session,
+  wasPlaying = stored('sessionStorage', PLAYING) !== undefined,
+): Promise<boolean> {
+  expectRun(session);
+  const outcome = await (await import('./open-stored.ts')).resumeTab(session);
+  // The reader has deleted it in another tab. The tab no longer points to it, and starts as its address says.
+  if (outcome === 'gone') location.reload();
+  if (outcome !== 'shown') return false;
+  const { missed, failing, differences } = session.past.getState().loaded ?? {};
+  if (missed !== undefined || failing !== undefined || differences !== undefined) return true;
   session.past.setState({ loaded: undefined });
   say(session, TEXT.backAfterReload);
-  if (stored('sessionStorage', PLAYING) && guideOf(session) === undefined) playUnlessPaused(session);
+  if (wasPlaying && guideOf(session) === undefined) playUnlessPaused(session);
+  return true;
 }

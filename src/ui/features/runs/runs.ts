@@ -12,7 +12,7 @@ const textOfRun = async (run: Moment): Promise<string> =>
 
 /** Whoever is given a detour gets its cluster, without the lesson. */
 async function currentRun(session: Session): Promise<Moment> {
-  const moment = await (await moments()).takeMoment(session);
+  const moment = await (await moments()).takeOwnCopy(session);
   const { detour, lesson: _, ...sight } = moment.sight;
   return detour ? { ...moment, sight } : moment;
 }
@@ -20,6 +20,10 @@ async function currentRun(session: Session): Promise<Moment> {
 /** Hands the run to the browser as a file. */
 export async function saveRun(session: Session): Promise<void> {
   const run = await currentRun(session);
+  await downloadRun(run);
+}
+
+export async function downloadRun(run: Moment): Promise<void> {
   saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
 }
 
@@ -48,12 +52,14 @@ export async function loadRunOfAddress(session: Session): Promise<void> {
   );
 }
 
-async function load(session: Session, name: string, read: () => Promise<string>): Promise<void> {
+/** Resolves to whether the run is shown. */
+export async function load(session: Session, name: string, read: () => Promise<string>, point?: string): Promise<boolean> {
   expectRun(session);
   try {
-    await (await moments()).openMoment(session, await read());
+    return await (await moments()).openMoment(session, await read(), point);
   } catch (error) {
     const loaded = { type: 'loaded', name, error: (error as Error).message } as const;
     session.past.setState({ loading: undefined, loaded, picture: undefined });
+    return false;
   }
 }

@@ -95,6 +95,7 @@ function asGuide(session: Session, state: LessonState): Guide {
     void runner().then(({ setAuto }) => setAuto(session, isPaused ? 'nothing' : 'beats'));
   const turn: Guide['turn'] = (way) => void runner().then((moves) => moves[way](session));
   return {
+    title: state.lesson?.title,
     isHeld,
     ownsPause: phase !== 'playing' || auto !== 'nothing',
     movesClock: isPlaying && auto !== 'nothing',

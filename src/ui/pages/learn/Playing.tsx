@@ -3,7 +3,7 @@ import { createWorkerSource } from '../../../client/client.ts';
 import { type Lesson, viewAt } from '../../../lessons/format/lesson.ts';
 import { isHandsOn } from '../../../lessons/format/tasks.ts';
 import { SINGLE_FILE_SITE } from '../../../single-file/scope.ts';
-import { keepWork } from '../../features/runs/keep.ts';
+import { keeperOf } from '../../features/runs/keep.ts';
 import { addressNow, workToResume } from '../../features/runs/kept.ts';
 import { Boundary, ReloadButton } from '../../kit/failures/Boundary.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
@@ -85,7 +85,10 @@ function PlayedLesson({ data, source }: PlayingProps) {
     const follow = (): void => void (/^#\d+$/.test(location.hash) && goTo(session, stopOfAddress()));
     addEventListener('hashchange', follow);
     const address = addressNow();
-    const stopKeeping = keepWork(session, () => (needsKeeping(lessonStore(session).getState()) ? address : undefined));
+    const stopKeeping = keeperOf(session).start({
+ addressOf: () => (needsKeeping(lessonStore(session).getState()) ? address : undefined),
+ isLearn: true,
+});
     const asked =
       data.id !== undefined && typeof source === 'object'
         ? { id: data.id, lesson: source, index: stopOfAddress() }

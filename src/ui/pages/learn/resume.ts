@@ -1,11 +1,12 @@
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { type LessonVersion, revisionOf, textOfProgress } from '../../../lessons/released/released-texts.ts';
+import { migrateReleased } from '../../features/runs/clusters.ts';
+import { keeperOf } from '../../features/runs/keep.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
 import { openLesson } from '../../lessons/player/runner.ts';
 import { placeIn } from '../../lessons/player/saved-place.ts';
 import { lessonAsSaved, releasedTextsOf, versionOfText } from '../../lessons/player/source.ts';
-import { markOwnFrom } from '../../session/authorship.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { progress } from './progress/progress.ts';
@@ -23,10 +24,15 @@ interface Asked {
  * work's lesson cannot be loaded, so that no new run replaces that work.
  */
 export async function resume(session: Session, asked?: Asked): Promise<boolean> {
-  const kept = workToResume();
-  const moment = kept && (await unlessDamaged(() => readMoment(kept.moment)));
+  await migrateReleased();
+  const { id } = workToResume() ?? {};
+  return id !== undefined && (await keeperOf(session).open(id, (text) => show(session, text, asked))) === 'shown';
+}
+
+async function show(session: Session, kept: string, asked: Asked | undefined): Promise<boolean> {
+  const moment = await unlessDamaged(() => readMoment(kept));
   if (!moment) return false;
-  const { sight, ...run } = moment;
+  const { sight, drafts: _, ...run } = moment;
   const { text, place, id = asked?.id } = placeIn(sight).lesson ?? {};
   if (place === undefined || (asked && asked.index !== place.index)) return false;
   const version = text === undefined ? await lessonAsSaved(id ?? '', place, asked?.lesson) : undefined;
@@ -34,7 +40,6 @@ export async function resume(session: Session, asked?: Asked): Promise<boolean> 
   if (source === undefined) return false;
   return unlessDamaged(async () => {
     if (!(await loadRun(session, run))) return false;
-    if (kept.isOwn) markOwnFrom(session, session.mirror.run);
     return openLesson(session, source, { id, release: version?.release, place, saysOnStage: false });
   });
 }

@@ -12,6 +12,8 @@ import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { Backup } from '../../../kit/backup/backup.ts';
 import { missingScripts, updateWith } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
+import { whenErased } from '../../../kit/storage/erased.ts';
+import { type Kept, WorkStorage } from '../../../kit/storage/work-storage.ts';
 import { stagingAt } from '../../../lessons/guide/in-frame.ts';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
@@ -27,7 +29,7 @@ import { closeFile, editExcerpt, enqueue, turnPage } from './jobs.ts';
 import { type Keeping, keepLab, savedOf } from './keep.ts';
 import { neededBy } from './needed-files.ts';
 import { Panel } from './Panel.tsx';
-import { type Kept, LabStorage } from './storage.ts';
+import { LAB_FORMAT } from './storage.ts';
 import { type LabState, labStore, notify } from './store.ts';
 import { TEXT } from './text.ts';
 import { valuesIn } from './values.ts';
@@ -52,7 +54,7 @@ export async function openLab(site: LabSite): Promise<void> {
   terminalsStore(session).subscribe(({ shown }, before) => {
     if (shown?.editor !== undefined && before.shown?.editor === undefined) showTool(session, 'terminal', false);
   });
-  const storage = new LabStorage(site.key);
+  const storage = new WorkStorage(LAB_FORMAT, site.key);
   const stop = (stopped: LabState['stopped']): void => {
     keeping?.stop();
     session.close();
@@ -67,7 +69,7 @@ export async function openLab(site: LabSite): Promise<void> {
   const startAgain = async (): Promise<void> => {
     keeping?.stop();
     await storage.take();
-    await storage.forget('lab', 'resume');
+    await storage.forget();
     site.reopen();
   };
   const taking = storage.take();
@@ -78,7 +80,7 @@ export async function openLab(site: LabSite): Promise<void> {
     fileName: 'orrery-lab.json',
     replaces: true,
     async text() {
-      if (lab.getState().stopped !== undefined) return (await taking)?.lab ?? '';
+      if (lab.getState().stopped !== undefined) return (await taking)?.text ?? '';
       return JSON.stringify(savedOf(session, await session.source.query({ ask: 'run', isQuick: true })));
     },
     read(text) {
@@ -116,8 +118,14 @@ export async function openLab(site: LabSite): Promise<void> {
   );
   if (problem !== undefined) return stop(problem);
   // The stored lab gives way only to a copy that has been replayed.
-  if (site.copy !== undefined) await storage.forget('lab', 'resume');
+  if (site.copy !== undefined) await storage.forget();
   keeping = keepLab(session, storage, site.build, giveWay);
+  const reopen = (): void => {
+    keeping?.stop();
+    site.reopen();
+  };
+  whenErased(reopen);
+  source.subscribe(({ type }) => type === 'died' && lab.getState().unsaved === undefined && reopen());
   lab.subscribe(({ states, placeholders, page }, before) => {
     // The last two decide which buttons ask for a value.
     if (states !== before.states || placeholders !== before.placeholders || page !== before.page) site.show(states);
@@ -156,7 +164,7 @@ async function openCluster(session: Session, site: LabSite, kept: Kept | undefin
   const lab = labStore(session);
   if (kept === undefined) lab.setState({ unsaved: 'blocked' });
   const reading = settingsAt(site.settings).then((settings) => lab.setState({ settings }));
-  const text = site.copy ?? kept?.lab;
+  const text = site.copy ?? kept?.text;
   const read = text === undefined ? undefined : readSavedLab(text);
   try {
     if (read === undefined) {

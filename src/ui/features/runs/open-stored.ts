@@ -1,0 +1,27 @@
+/** Opens the reader's stored clusters in the full page. */
+import type { Session } from '../../session/session.ts';
+import { type Listed, migrateReleased } from './clusters.ts';
+import { keeperOf } from './keep.ts';
+import { continueInLearn, forgetPointers, workToResume } from './kept.ts';
+import { load } from './runs.ts';
+import { TEXT } from './text.ts';
+
+type Outcome = 'shown' | 'notShown' | 'gone';
+
+export async function resumeTab(session: Session): Promise<Outcome> {
+  await migrateReleased();
+  const { id } = workToResume() ?? {};
+  const outcome = id === undefined ? 'gone' : await openHere(session, id);
+  if (outcome === 'gone') forgetPointers((pointer) => pointer.id === id);
+  return outcome;
+}
+
+/** An exercise or an exam goes on in its own page. */
+export async function openListed(session: Session, cluster: Listed): Promise<Outcome> {
+  if (cluster.page === undefined) return openHere(session, cluster.id);
+  continueInLearn(cluster.id, cluster.page);
+  return 'notShown';
+}
+
+const openHere = (session: Session, id: string): Promise<Outcome> =>
+  keeperOf(session).open(id, (text, point) => load(session, TEXT.beforeReload, async () => text, point));
