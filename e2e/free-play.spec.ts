@@ -8,6 +8,7 @@ import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { kept } from './free-play.ts';
 import { button, node, object, plug, service } from './locators.ts';
+import { clustersOfTab } from './stored-clusters.ts';
 import { textBelow } from './text-size.ts';
 import { advance } from './time.ts';
 import { like, say } from './words.ts';
@@ -163,12 +164,11 @@ test('after Learn the home page has the shop, also after a reload', { tag: '@lon
   await page.goto('learn/index.html');
   await page.waitForFunction(() => localStorage.getItem('orrery.progress'));
   await page.goto('./');
-  await kept(page, '"act":"ask"');
-  const opening = (): Promise<unknown> =>
-    page.evaluate(() => JSON.parse(sessionStorage['orrery.moment'].split('\n')[1]).inputs.slice(0, 2));
-  const before = await opening();
+  await expect(service(page, 'shop')).toBeVisible();
   await page.reload();
   await button(lowerBar(page), like('free-play.suggest.powerOff')).click();
   await kept(page, 'node-power-off');
-  expect(await opening()).toEqual(before);
+  const [stored = ''] = await page.evaluate(clustersOfTab);
+  const acts = JSON.parse(stored).moment.inputs.map(({ input }: { input: { act: string } }) => input.act);
+  expect(acts).toEqual(['apply', 'ask', 'inject']);
 });

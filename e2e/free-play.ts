@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { skipToResult } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { button, commandLine, service } from './locators.ts';
+import { clustersOfTab } from './stored-clusters.ts';
 import { RETURNING } from './returning.ts';
 import { say } from './words.ts';
 
@@ -27,9 +28,9 @@ export const asReturning = (page: Page): Promise<unknown> =>
     for (const { name, value } of keys) localStorage[name] ??= value;
   }, RETURNING);
 
-/** Waits until the tab's storage has that text. */
+/** Waits until one of the tab's stored clusters has that text. */
 export const kept = (page: Page, text: string): Promise<void> =>
-  expect.poll(() => page.evaluate((wanted) => Object.values(sessionStorage).join().includes(wanted), text)).toBe(true);
+  expect.poll(async () => (await page.evaluate(clustersOfTab)).join().includes(text)).toBe(true);
 
 export async function typeLine(page: Page, line: string): Promise<void> {
   await commandLine(page).fill(line);

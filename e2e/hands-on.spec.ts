@@ -3,6 +3,7 @@ import type { Stop } from '../src/lessons/format/lesson.ts';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { lowerBar } from './bars.ts';
 import { findings } from './findings.ts';
+import { kept } from './free-play.ts';
 import { button, openTab, press, prompt, run, tabTo } from './keys.ts';
 import { answerText, builtIn, firstSentence, hintText, shown, stopAt } from './lesson-text.ts';
 import { openTask, picture, WAIT, waitUntil } from './stops.ts';
@@ -131,9 +132,7 @@ test('work survives a reload and going back, and a stop can be started again or 
   await button(page, WAIT).click();
   await button(page, SEND).click();
   await atTask(page, 2);
-  await page.waitForFunction(() =>
-    Object.values(sessionStorage).some((kept) => kept.includes('"isDone":true},{"isDone":false')),
-  );
+  await kept(page, '"isDone":true},{"isDone":false');
   await page.reload();
   await atTask(page, 2);
   await expect(editor(page)).toContainText('# mine');

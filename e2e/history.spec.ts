@@ -66,8 +66,8 @@ test('an act in the past begins a branch; both futures stay, side by side too', 
   await expect(service(page, 'web')).toHaveCount(0);
   await loseWorker(page);
   const begun = page.getByRole('status').filter({ hasText: like('timeline.begun') });
-  await expect(begun).toContainText(like('timeline.begun', { parent: 'main' }));
-  await button(begun, say('timeline.back', { name: 'main' })).click();
+  await expect(begun).toBeVisible();
+  await button(begun, say('timeline.back')).click();
   await expect(service(page, 'web', 3)).toBeVisible();
 
   await clockButton(page).click();

@@ -53,7 +53,7 @@ export async function firstVisitToReload(browser: OtherBrowser, host: Host): Pro
   await until(browser, isShown(DEAD_NODE));
   if (isShortened()) return;
   await runPod(browser);
-  await until(browser, `Object.values(sessionStorage).join().includes('jsonpath')`);
+  await until(browser, `(${clustersOfTab})().then((texts) => texts.join().includes('jsonpath'))`);
   await browser.reload();
   await until(browser, isShown(DEAD_NODE));
   await until(browser, isShown(TYPED_POD));

@@ -5,12 +5,13 @@ import { hold } from './hold.ts';
 import { builtIn } from './lesson-text.ts';
 import { button, commandLine } from './locators.ts';
 import { waitUntil } from './stops.ts';
+import { clustersOfTab } from './stored-clusters.ts';
 import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const keptSeed = (page: Page): Promise<string | undefined> =>
-  page.evaluate(() => /"seed":(\d+)/.exec(Object.values(sessionStorage).join())?.[1]);
+const keptSeed = async (page: Page): Promise<string | undefined> =>
+  /"seed":(\d+)/.exec((await page.evaluate(clustersOfTab)).join())?.[1];
 
 /** Runs in the page, which draws an attempt's seed at random. The numbers differ after a reload, but not between runs. */
 function fixRandomNumbers(): void {

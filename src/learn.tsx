@@ -1,5 +1,6 @@
 import { translated } from './lessons/format/overlay.ts';
-import { hasFreePlay } from './ui/features/runs/kept.ts';
+import { EarlierAttempt } from './ui/features/clusters/EarlierAttempt.tsx';
+import { hasFreePlay, workToResume } from './ui/features/runs/kept.ts';
 import { isStopInAddress, NEWCOMER } from './ui/kit/expected-start.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline/keep-used.ts';
@@ -43,7 +44,16 @@ keepStateOnTakeOver(root);
 /** A player that takes longer is late or missing, and the page itself then says so. */
 const PLAYER_WITHIN_MS = 1_000;
 
-const render = (): void => renderPage(root, <Learn data={data} />);
+const mayHaveAttempt = workToResume() === undefined;
+
+const render = (): void =>
+  renderPage(
+    root,
+    <>
+      <Learn data={data} />
+      {mayHaveAttempt && <EarlierAttempt />}
+    </>,
+  );
 if (data.lesson && isStopInAddress()) {
   const late = new Promise((resolve) => setTimeout(resolve, PLAYER_WITHIN_MS));
   void Promise.race([loadPlaying(), late]).then(render, render);

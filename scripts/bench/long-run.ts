@@ -65,6 +65,6 @@ export function heapOfLongRun(): Record<string, number> {
     globalThis.gc?.();
     heap[`minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = process.memoryUsage().heapUsed / 2 ** 20;
   }
-  (globalThis as any).W = worker;
+
   return heap;
 }

@@ -36,7 +36,9 @@ export function watchdog(ping: () => void, died: () => void): Watchdog {
       unanswered = 0;
       timer ??= setInterval(() => (++unanswered > MOST_UNANSWERED ? report() : ping()), PING_EVERY_MS);
       if (lock !== undefined)
-        navigator.locks.request(lock, { signal: watching.signal }, () => isLeaving || report()).catch(() => 'pings remain');
+        navigator.locks
+          .request(lock, { signal: watching.signal }, () => isLeaving || report())
+          .catch(() => 'pings remain');
     },
     stop,
   };

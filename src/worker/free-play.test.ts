@@ -295,7 +295,7 @@ describe('undo', () => {
     reader.act(REFUSED);
     reader.type('kubectl delete pod none');
     reader.type('kubectl get pods');
-    expect(reader.undo()).toBe('Undone: node-power-off kind-worker');
+    expect(reader.undo()).toBe('Undone: power off kind-worker');
     expect(reader.type('kubectl get deployment web')).toContain('5/5');
     expect(reader.undo()).toBe('Undone: kubectl scale deployment web --replicas=5');
     expect(reader.type('kubectl get deployment web')).toContain('3/3');

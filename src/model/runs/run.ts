@@ -56,6 +56,8 @@ export interface Run {
   readonly ending?: Readonly<Record<string, string>>;
   /** Generated names and addresses. A run without this field does not say which of its commands failed either. */
   readonly choices?: SavedChoices;
+  /** So many of the first inputs have only set the stage, and cannot be undone. */
+  readonly setUp?: number;
   /** The place of this branch, and the other branches. Only the user's own copies have them, and never a link. */
   readonly branches?: { readonly shown: BranchPlace; readonly others: readonly SavedBranch[] };
   /** How the page showed the run. The worker only looks for generated names in it. */

@@ -45,6 +45,7 @@ export function readRun(text: string): Run {
     ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
     ...(run.ending !== undefined && { ending: readEnding(run.ending) }),
     ...(run.choices !== undefined && { choices: readChoices(run.choices) }),
+    ...(Number.isInteger(run.setUp) && { setUp: run.setUp as number }),
     ...(run.branches !== undefined && { branches: readBranches(run.branches, read) }),
   };
 }
@@ -56,7 +57,8 @@ function readScript(branch: Record<string, unknown>, where = '', since = 0): Pic
   const inputs = given.map((input, i) => readInput(input, `${where}inputs[${i}]`));
   const until = position(end, `${where}until`);
   const last = inputs.reduce((before, { at }, i) => {
-    if (at < before) throw new RunError(`${where}inputs[${i}].at: an input cannot come before the one that precedes it`);
+    if (at < before)
+      throw new RunError(`${where}inputs[${i}].at: an input cannot come before the one that precedes it`);
     return at;
   }, since);
   if (last > until.at) throw new RunError(`${where}until.at: the run ends before its last input`);
@@ -90,7 +92,8 @@ function readPlace({ id, parent, forkedAt }: Record<string, unknown>, where: str
   return { id: id as number, ...(typeof parent === 'number' && { parent }), forkedAt };
 }
 
-const readName = (name: unknown): string => (typeof name === 'string' && name.trim() !== '' ? name.slice(0, 60) : 'main');
+const readName = (name: unknown): string =>
+  typeof name === 'string' && name.trim() !== '' ? name.slice(0, 60) : 'main';
 
 function readEnding(value: unknown): Run['ending'] {
   checkTexts(value, 'ending', Object.keys(record(value, 'ending')));

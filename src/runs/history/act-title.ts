@@ -8,6 +8,35 @@ const CHANGES = {
   lead: (what: string) => `lead ${what}`,
 };
 
+/** @translate subjects */
+const FAULTS: Readonly<Record<string, (target: string) => string>> = {
+  'node-power-off': (target) => `power off ${target}`,
+  'node-reboot': (target) => `reboot ${target}`,
+  'kubelet-stop': (target) => `stop the kubelet on ${target}`,
+  'runtime-stop': (target) => `stop containerd on ${target}`,
+  'kube-proxy-stop': (target) => `stop kube-proxy on ${target}`,
+  'zone-outage': (target) => `cut the power of zone ${target}`,
+  'component-crash': (target) => `crash ${target}`,
+  'component-slow': (target) => `slow down ${target}`,
+  'partition': (target) => `cut the network of ${target}`,
+  'link-latency': (target) => `delay the packets of ${target}`,
+  'message-drop': (target) => `drop packets of ${target}`,
+  'etcd-slow-disk': (target) => `make the disk of ${target} slow`,
+  'etcd-disk-loss': (target) => `lose the data of ${target}`,
+  'container-crash': (target) => `make a container of ${target} crash`,
+  'container-oom': (target) => `run ${target} out of memory`,
+  'image-pull-error': () => 'make image pulls fail',
+  'probe-fail': (target) => `fail the probes of ${target}`,
+  'clock-skew': (target) => `set the clock of ${target} wrong`,
+  'cloud-vm-gone': (target) => `lose the machine ${target}`,
+  'cloud-route-gone': (target) => `lose the route to ${target}`,
+  'cloud-api-error': () => 'make the cloud API fail',
+  'cloud-api-slow': () => 'make the cloud API slow',
+  'cloud-quota': () => 'use up the cloud quota',
+  'cloud-lb-stop': () => 'stop a load balancer',
+  'chaos': () => 'start chaos',
+};
+
 /**
  * An act in a few words, for the name of a branch or a list of what was missed.
  * @translate subjects
@@ -33,8 +62,10 @@ export function titleOf(input: Act): string {
       return CHANGES[input.command.do](input.command.member ? `etcd member ${input.command.member}` : 'etcd member');
     case 'machine':
       return (input.command.do === 'remove' ? CHANGES.remove : CHANGES.add)(input.command.name ?? 'a machine');
-    case 'inject':
-      return `${input.fault.kind} ${[input.fault.target ?? []].flat().join(', ')}`.trim();
+    case 'inject': {
+      const { kind, target = 'a random target' } = input.fault;
+      return FAULTS[kind]?.([target].flat().join(', ')) ?? kind;
+    }
     case 'request':
       return `${input.request.method} ${input.request.path}`;
     case 'stream':
@@ -44,7 +75,7 @@ export function titleOf(input: Act): string {
     case 'answerWebhook':
       return 'the answer of a webhook';
     case 'heal':
-      return 'heal';
+      return 'end a fault';
     case 'type':
       return input.text.trim().split('\n')[0] ?? '';
     case 'download':
@@ -54,8 +85,8 @@ export function titleOf(input: Act): string {
     case 'leaveEditor':
       return input.text === undefined ? 'leave the editor' : 'save and leave the editor';
     case 'ask':
-      return `ask ${input.users.to}`;
+      return `send requests to ${input.users.to}`;
     case 'stopAsking':
-      return 'stop asking';
+      return 'stop the requests';
   }
 }

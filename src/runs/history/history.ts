@@ -385,13 +385,13 @@ export class History {
 
   /**
    * Shows a new branch that ends just before the last action that changed something, and gives that action's title. The
-   * first `kept` inputs are never undone.
+   * first `kept` inputs are never undone, nor are those that have set the stage.
    */
   undoLast(kept = 0): string | undefined {
     const done = this.entered;
     const place = startOfLastChange(done, this.cluster);
     const first = done[place];
-    if (first === undefined || place < kept) return undefined;
+    if (first === undefined || place < Math.max(kept, this.setUpInputs)) return undefined;
     const title = titleOf(first.input);
     /** @translate subjects */
     this.cut(place, first, `before ${title}`);

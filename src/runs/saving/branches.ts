@@ -10,7 +10,8 @@ import { savedInput, wordsOf } from './run-of.ts';
 import { choicesToSave } from './saved-choices.ts';
 
 /** The run of the history's shown branch, with the others. */
-export function withBranches(run: Run, { branches, branch: shownId }: History): Run {
+export function withBranches(shownRun: Run, { branches, branch: shownId, setUpInputs }: History): Run {
+  const run = setUpInputs > 0 ? { ...shownRun, setUp: setUpInputs } : shownRun;
   const shown = branches.find(({ id }) => id === shownId) as Branch;
   if (branches.length === 1) return run;
   const owners = new Map<RecordedInput, number>(shown.inputs.map((input) => [input, shown.id]));
@@ -37,7 +38,8 @@ export function withBranches(run: Run, { branches, branch: shownId }: History): 
 }
 
 /** Gives a history that has replayed the run its other branches. Each is replayed only when somebody goes there. */
-export function addBranches(history: History, { options, branches }: Run): void {
+export function addBranches(history: History, { options, branches, setUp = 0 }: Run): void {
+  history.setUpInputs = setUp;
   if (branches === undefined) return;
   const inputsOf = new Map([[branches.shown.id, history.script.inputs]]);
   let before: SavedChoices = {};

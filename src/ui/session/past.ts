@@ -6,6 +6,8 @@ export interface Past {
   readonly view: HistoryView | undefined;
   /** A branch that an act in the past has just begun, until the notice is closed or the reader acts again. */
   readonly begun: number | undefined;
+  /** The action whose Undo began it. */
+  readonly undone?: string | undefined;
   /** How far a run is loaded, 0 to 1. */
   readonly loading: number | undefined;
   readonly loaded: LoadedEvent | undefined;

@@ -30,7 +30,8 @@ export function receive(session: Session, event: SourceEvent): void {
       }));
       const view = { ...event.history, branches };
       mirror.know(view.branches);
-      past.setState({ view, ...(view.begun !== undefined && { begun: view.begun }) });
+      const { begun, undone } = view;
+      past.setState({ view, ...(begun !== undefined && { begun, undone: undone && translatedSubject(undone) }) });
       break;
     }
     case 'declined':

@@ -28,6 +28,7 @@ export type Dialog =
   | 'search'
   | 'drill'
   | 'history'
+  | 'clusters'
   | 'export'
   | 'homework'
   | 'marking'

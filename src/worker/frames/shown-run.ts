@@ -110,7 +110,10 @@ export class ShownRun {
     const { history } = this;
     if (history === undefined || (this.told === history.changes && begun === undefined)) return;
     this.told = history.changes;
-    this.sender.post({ type: 'history', history: { ...history.view(), ...(begun !== undefined && { begun, undone }) } });
+    this.sender.post({
+      type: 'history',
+      history: { ...history.view(), ...(begun !== undefined && { begun, undone }) },
+    });
   }
 
   close(): void {

@@ -275,6 +275,12 @@ const VIEW: readonly Action[] = [
       ),
   },
   {
+    id: 'clusters',
+    label: LABELS.clusters,
+    enabled: connected,
+    run: (session) => session.view.setState({ dialog: 'clusters' }),
+  },
+  {
     id: 'open-run',
     label: LABELS['open-run'],
     enabled: (session) => session.source.isConnected(),

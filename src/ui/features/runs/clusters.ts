@@ -5,7 +5,13 @@ import { LATEST, WorkStorage } from '../../kit/storage/work-storage.ts';
 import { store, stored, storedKeys } from '../../kit/stored.ts';
 import { forgetPointers, repoint } from './kept.ts';
 import { type ReleasedWork, releasedWork } from './released.ts';
-import { CLUSTER_FORMAT, type LatestCluster, type StoredCluster, type Summary, storedCluster } from './stored-cluster.ts';
+import {
+  CLUSTER_FORMAT,
+  type LatestCluster,
+  type StoredCluster,
+  type Summary,
+  storedCluster,
+} from './stored-cluster.ts';
 
 const PREFIX = 'orrery.cluster ';
 
@@ -62,7 +68,12 @@ export async function migrateReleased(): Promise<void> {
 }
 
 /** Its run stays as that release wrote it, until it is opened. */
-export function clusterOfReleased({ address, text, isOwn, isUnsolved = false }: ReleasedWork): StoredCluster | undefined {
+export function clusterOfReleased({
+  address,
+  text,
+  isOwn,
+  isUnsolved = false,
+}: ReleasedWork): StoredCluster | undefined {
   const json = readJson(text);
   const moment = 'value' in json ? Object(json.value) : undefined;
   if (!Array.isArray(moment?.inputs) || moment.until === undefined) return undefined;

@@ -1,6 +1,7 @@
 /** Stores every cluster that a page shows as an entry of its own, so that no cluster ever takes the place of another. */
 import { ENGINE_BUILD } from '../../../client/engine-connection.ts';
 import { type Saving, WorkStorage } from '../../kit/storage/work-storage.ts';
+import { rememberVisit } from '../../kit/first-visit.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { isOwnRun, markOwnFrom } from '../../session/authorship.ts';
 import { draftsStore, readDrafts } from '../../session/drafts.ts';
@@ -78,7 +79,8 @@ export class Keeper {
       if (type === 'died') this.#restart();
       // The engine answers in order, so an act is saved before it shows any output.
       const isUrgent = type === 'replacing' || (type === 'changed' && !session.mirror.isCrowded);
-      if (isUrgent && session.mirror.run > 0 && isWanted()) void ask().then((taken) => taken && this.#take(taken, true));
+      if (isUrgent && session.mirror.run > 0 && isWanted())
+        void ask().then((taken) => taken && this.#take(taken, true));
     });
     const saveAtOnce = (): void => void (isWanted() && this.#saveAtOnce());
     beforeLeaving(saveAtOnce, keeping.signal);
@@ -138,6 +140,8 @@ export class Keeper {
         if (!this.#hasTriedToOpen) forgetPointers((pointer) => pointer.address === address);
         return;
       }
+      // The tour does not offer earlier work.
+      rememberVisit();
       entry = this.#begin(run, isOwnRun(this.#session, run));
     }
     if (entry.run !== run) return;
@@ -204,5 +208,9 @@ function save({ saver }: Entry, cluster: StoredCluster): void {
   const acts = `${inputs.length} ${branches?.shown.id}`;
   const names = branches?.others.map((branch) => branch.name);
   const results = inputs.filter(({ refused, failed }) => refused || failed).length;
-  void saver.save(cluster, acts, JSON.stringify([name, names, results, shown, sight, drafts, cluster.summary.workloads]));
+  void saver.save(
+    cluster,
+    acts,
+    JSON.stringify([name, names, results, shown, sight, drafts, cluster.summary.workloads]),
+  );
 }

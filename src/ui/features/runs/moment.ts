@@ -4,9 +4,9 @@ import { isSystemKey } from '../../../model/objects/keys.ts';
 import { runToPayload } from '../../../runs/file/run-file.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
 import { unsavedWork } from '../../kit/unsaved.ts';
-import { type Drafts, draftsStore, hasDrafts } from '../../session/drafts.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { dismissMenu } from '../../session/dismissed-menu.ts';
+import { type Drafts, draftsStore, hasDrafts } from '../../session/drafts.ts';
 import { closeLesson, guideOf, guideStore, lessonSupport } from '../../session/guide.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { PlaybackState } from '../../session/playback.ts';
@@ -17,6 +17,7 @@ import { mayShare, SHARE, sharing } from '../../session/sharing.ts';
 import { tell } from '../../session/story.ts';
 import { openView, select, setChoice } from '../../session/view.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
+import { TEXT } from './text.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
 export async function takeMoment(session: Session, isQuick = false): Promise<Moment> {
@@ -73,7 +74,7 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 /** Shows a saved moment, or a plain run. If that is cancelled (false) or rejects with a sentence, what was shown stays. */
 export async function openMoment(session: Session, text: string, resumePoint?: string): Promise<boolean> {
   const { picture, drafts, ...moment } = readMoment(text);
-  if (unsavedWork.getState().includes('run') && !confirm(RUNS.replacesUnsaved)) throw new Error(RUNS.notReplaced);
+  if (unsavedWork.getState().includes('run') && !confirm(TEXT.replacesUnsaved)) throw new Error(TEXT.notReplaced);
   if (sharing(session).isLive && !mayShare(moment)) throw new Error(SHARE.keptPrivate);
   session.past.setState({ picture });
   const { telling, lesson } = moment.sight;
@@ -102,8 +103,11 @@ const LONGEST_MS = 20_000;
 const SHARE_OF_TIME = 0.05;
 
 /** Hands over the moment at once after an act and shortly after any other change, until the returned function is called. */
-export const followMoment = (session: Session, take: (moment: Moment) => unknown, isWanted = () => true): (() => void) =>
-  follow(session, () => takeMoment(session, true), take, isWanted);
+export const followMoment = (
+  session: Session,
+  take: (moment: Moment) => unknown,
+  isWanted = () => true,
+): (() => void) => follow(session, () => takeMoment(session, true), take, isWanted);
 
 /** The same for whatever `ask` gives. The sight is noted before the engine answers, so `isWanted` has to hold at both times. */
 export function follow<Taken>(
@@ -145,7 +149,9 @@ export function follow<Taken>(
     if (!isOnlyOlder || performance.now() - takenAt > AT_REST_MS) changed();
   };
   const stops = [
-    ...[guideStore(session), session.view, session.camera, session.past, draftsStore(session)].map((store) => store.subscribe(changed)),
+    ...[guideStore(session), session.view, session.camera, session.past, draftsStore(session)].map((store) =>
+      store.subscribe(changed),
+    ),
     session.playback.subscribe(played),
     session.mirror.subscribe('marks', () => {
       changed();

@@ -1,12 +1,17 @@
-/** Opens the reader's stored clusters in the full page. */
+/** How the full page stores the reader's clusters, and opens them again. */
 import type { Session } from '../../session/session.ts';
 import { type Listed, migrateReleased } from './clusters.ts';
 import { keeperOf } from './keep.ts';
-import { continueInLearn, forgetPointers, workToResume } from './kept.ts';
+import { addressNow, continueInLearn, forgetPointers, workToResume } from './kept.ts';
 import { load } from './runs.ts';
 import { TEXT } from './text.ts';
 
 type Outcome = 'shown' | 'notShown' | 'gone';
+
+export async function startKeeping(session: Session): Promise<void> {
+  keeperOf(session).start({ addressOf: addressNow });
+  await migrateReleased();
+}
 
 export async function resumeTab(session: Session): Promise<Outcome> {
   await migrateReleased();

@@ -47,7 +47,12 @@ export function readMoment(text: string): Moment {
     ...(lesson !== undefined && { lesson }),
     ...(detour !== undefined && { detour }),
   };
-  return { ...run, sight, ...(Array.isArray(picture?.groups) && { picture }), ...(drafts && { drafts: readDrafts(drafts) }) };
+  return {
+    ...run,
+    sight,
+    ...(Array.isArray(picture?.groups) && { picture }),
+    ...(drafts && { drafts: readDrafts(drafts) }),
+  };
 }
 
 const SELECTIONS = new Map<string, Shape>([

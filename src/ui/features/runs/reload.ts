@@ -7,7 +7,7 @@ import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
-import { addressNow, hasReturned } from './kept.ts';
+import { hasReturned } from './kept.ts';
 import { takeRestart } from './restart.ts';
 import { TEXT } from './text.ts';
 import { keepViewInAddress } from './view-address.ts';
@@ -34,8 +34,10 @@ export async function keepForReload(session: Session, isResumed: boolean): Promi
   await untilRunning(session);
   if (restart !== undefined) say(session, TEXT.restarted);
   addEventListener('pagehide', () => store('sessionStorage', PLAYING, yesIf(session.playback.getState().playing)));
-  (await import('./keep.ts')).keeperOf(session).start({ addressOf: addressNow });
-  mayOfferEarlier.setState(!isBack, true);
+  await (await import('./open-stored.ts')).startKeeping(session);
+  // Whoever has followed a link to a run or a lesson wants that.
+  const isLinked = location.hash !== '' || new URLSearchParams(location.search).has('lesson');
+  mayOfferEarlier.setState(!isBack && (isResumed || !isLinked), true);
 }
 
 const yesIf = (isSo: boolean): string | undefined => (isSo ? 'yes' : undefined);

@@ -53,7 +53,12 @@ export async function loadRunOfAddress(session: Session): Promise<void> {
 }
 
 /** Resolves to whether the run is shown. */
-export async function load(session: Session, name: string, read: () => Promise<string>, point?: string): Promise<boolean> {
+export async function load(
+  session: Session,
+  name: string,
+  read: () => Promise<string>,
+  point?: string,
+): Promise<boolean> {
   expectRun(session);
   try {
     return await (await moments()).openMoment(session, await read(), point);

@@ -68,7 +68,11 @@ export const CLUSTER_FORMAT: WorkFormat<StoredCluster> = {
     const differs = inputs.findIndex((one, i) => JSON.stringify(one) !== JSON.stringify(stored?.moment.inputs[i]));
     const from = differs < 0 ? inputs.length : differs;
     const last = inputs[from - 1];
-    return { from, joint: last && { at: last.at, after: last.after }, cluster: withInputs(cluster, inputs.slice(from)) };
+    return {
+      from,
+      joint: last && { at: last.at, after: last.after },
+      cluster: withInputs(cluster, inputs.slice(from)),
+    };
   },
   withLatest(stored, { from = 0, joint, cluster }: Partial<LatestCluster>) {
     const before = read(stored ?? '');

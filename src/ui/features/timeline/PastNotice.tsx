@@ -45,9 +45,14 @@ function InThePast() {
   );
 }
 
+const MOST_CHARACTERS = 48;
+const shortened = (title: string): string =>
+  title.length > MOST_CHARACTERS ? `${title.slice(0, MOST_CHARACTERS - 1).trimEnd()}…` : title;
+
 function Begun() {
   const session = useSession();
   const begun = usePast((state) => state.begun);
+  const undone = usePast((state) => state.undone);
   const known = usePast((state) => state.view);
   const branch = known?.branches.find(({ id }) => id === begun);
   const parent = known?.branches.find(({ id }) => id === branch?.parent);
@@ -59,12 +64,12 @@ function Begun() {
   };
   const back = (
     <Button small onClick={goBack}>
-      {TEXT.back(parent.name)}
+      {undone === undefined ? TEXT.back : TEXT.redo}
     </Button>
   );
   return (
     <Notice icon="branch" acts={back} onClose={close}>
-      {TEXT.begun(branch.name, parent.name)}
+      {undone === undefined ? TEXT.begun : TEXT.undone(shortened(undone))}
     </Notice>
   );
 }

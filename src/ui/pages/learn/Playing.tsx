@@ -86,9 +86,9 @@ function PlayedLesson({ data, source }: PlayingProps) {
     addEventListener('hashchange', follow);
     const address = addressNow();
     const stopKeeping = keeperOf(session).start({
- addressOf: () => (needsKeeping(lessonStore(session).getState()) ? address : undefined),
- isLearn: true,
-});
+      addressOf: () => (needsKeeping(lessonStore(session).getState()) ? address : undefined),
+      isLearn: true,
+    });
     const asked =
       data.id !== undefined && typeof source === 'object'
         ? { id: data.id, lesson: source, index: stopOfAddress() }

@@ -47,7 +47,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
   const credit = { id: 'credit', label: TEXT.menu.credit, run: () => void open('https://reactflow.dev/') };
   return [
     ...under(SITE.menu, pageItems(session)),
-    ...under(TEXT.menu.cluster, actions(['new-cluster', 'large-cluster', 'import', 'drill', 'bridge'])),
+    ...under(TEXT.menu.cluster, actions(['clusters', 'new-cluster', 'large-cluster', 'import', 'drill', 'bridge'])),
     ...under(TEXT.menu.run, actions(['open-run', 'history'], SHARING)),
     ...under(TEXT.menu.lessons, actions(['make-lesson', 'open-lesson'])),
     ...under(TEXT.menu.page, [...actions(['keys', 'offline', 'report'], ['present']), credit]),

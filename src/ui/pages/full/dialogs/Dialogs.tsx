@@ -16,6 +16,7 @@ const CallsDialog = lazy(() => import('../../../features/calls/CallsDialog.tsx')
 const KeysDialog = lazy(() => import('./KeysDialog.tsx'));
 const LegendDialog = lazy(() => import('./LegendDialog.tsx'));
 const HistoryDialog = lazy(() => import('./HistoryDialog.tsx'));
+const ClustersDialog = lazy(() => import('../../../features/clusters/ClustersDialog.tsx'));
 const ReportDialog = lazy(() => import('./ReportDialog.tsx'));
 const DrillPage = lazy(() => import('../../../features/drill/DrillPage.tsx'));
 const FigureDialog = lazy(() => import('../../../lessons/as-figure/FigureDialog.tsx'));
@@ -36,6 +37,7 @@ export function Dialogs() {
       {dialog === 'new-cluster' && <NewClusterDialog />}
       {dialog === 'large-cluster' && <NewClusterDialog isLarge />}
       {dialog === 'history' && <HistoryDialog />}
+      {dialog === 'clusters' && <ClustersDialog />}
       {dialog === 'bridge' && <BridgeDialog />}
       {dialog === 'class' && <ClassDialog />}
       {dialog === 'lessons' && <LessonsDialog />}

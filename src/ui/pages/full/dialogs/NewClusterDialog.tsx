@@ -4,6 +4,7 @@ import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { Choice, Field } from '../../../kit/Field.tsx';
 import parts from '../../../kit/Form.module.css';
+import { StorageWarning } from '../../../kit/failures/StorageWarning.tsx';
 import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
 import { useSession } from '../../../session/context.ts';
@@ -19,7 +20,7 @@ const PROFILES = ['kind', 'ha'] as const;
 
 type Switch = 'addons' | 'bare' | 'cloud' | 'cloudController' | 'nodeAutoscaler' | 'nftables';
 
-/** Options of another cluster; making it throws the current one away. */
+/** Options of another cluster. The current one stays among the reader's clusters. */
 export default function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boolean }) {
   const session = useSession();
   const [form, setForm] = useState({ ...lastForm, ...(isLarge && SIZES[3]) });
@@ -126,7 +127,9 @@ export default function NewClusterDialog({ isLarge = false }: { readonly isLarge
         {check('addons')}
         {check('nftables')}
         {!form.cloud && form.addons && check('bare')}
-        <p className={parts.note}>{TEXT.newClusterNote}</p>
+        <p className={parts.note}>
+          <StorageWarning work="run">{TEXT.newClusterNote}</StorageWarning>
+        </p>
         <div className={`${parts.buttons} ${parts.stays}`}>
           <Button onClick={() => close(session)}>{TEXT.cancel}</Button>
           <Button type="submit" look="primary">

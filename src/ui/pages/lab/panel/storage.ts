@@ -1,4 +1,10 @@
-import { type LatestWork, latestWorkOf, readSavedLab, type SavedLab, withLatestWork } from '../../../../labs/saved-lab.ts';
+import {
+  type LatestWork,
+  latestWorkOf,
+  readSavedLab,
+  type SavedLab,
+  withLatestWork,
+} from '../../../../labs/saved-lab.ts';
 import type { WorkFormat } from '../../../kit/storage/work-storage.ts';
 
 export const LAB_FORMAT: WorkFormat<SavedLab> = {
