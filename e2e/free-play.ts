@@ -2,8 +2,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { skipToResult } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { button, commandLine, service } from './locators.ts';
-import { clustersOfTab } from './stored-clusters.ts';
 import { RETURNING } from './returning.ts';
+import { clustersOfTab } from './stored-clusters.ts';
 import { say } from './words.ts';
 
 /** The Service of the suggested web app, with all of its pods ready. */

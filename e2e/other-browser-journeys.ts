@@ -4,6 +4,7 @@ import { test as base, expect } from '@playwright/test';
 import { click, hasText, isShown, KEYS, named, type OtherBrowser, takeClock, type, until } from './other-browser.ts';
 import { isShortened } from './shortened.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
+import { clustersOfTab } from './stored-clusters.ts';
 import { pattern, say } from './words.ts';
 
 type Host = typeof someHost;

@@ -5,7 +5,7 @@ import { untilDrawn } from './drawn.ts';
 import { apiServer, button, node, object, plug, service } from './locators.ts';
 import { openThreeTiers } from './three-tiers.ts';
 import { advance } from './time.ts';
-import { like, say } from './words.ts';
+import { say } from './words.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -89,7 +89,7 @@ test('on a phone an undo moves nothing, a menu leaves its pod in sight, and a Re
   await plug(page, 'kind-worker2').press('Enter');
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await button(lowerBar(page), say('commands.undo')).click();
-  await expect(button(page, like('timeline.back'))).toBeInViewport({ ratio: 1 });
+  await expect(button(page, say('timeline.redo'))).toBeInViewport({ ratio: 1 });
   expect(await boxesOn(page, NODES)).toEqual(before);
 });
 

@@ -43,21 +43,7 @@ export function outputPhrasesOf(code: string): OutputPhrases {
     const file = `src/languages/${code}/phrases/output-${kind}.json`;
     return existsSync(file) ? (readJson(file) as Record<string, string>) : {};
   };
-  return { apps: read('apps'), notes: read('notes'), subjects: { ...faultTitlesOf(code), ...read('subjects') } };
-}
-
-/** The title of an act that breaks something has the fault's kind and target, as in "node-reboot kind-worker". */
-function faultTitlesOf(code: string): Record<string, string> {
-  const file = `src/languages/${code}/cluster/faults.json`;
-  const titles = Object.entries(existsSync(file) ? readJson(file) : {}).flatMap(([kind, fault]) =>
-    isGroup(fault) && fault.title
-      ? [
-          [kind, fault.title],
-          [`${kind} $target`, `${fault.title} ($target)`],
-        ]
-      : [],
-  );
-  return Object.fromEntries(titles);
+  return { apps: read('apps'), notes: read('notes'), subjects: read('subjects') };
 }
 
 function readJson(file: string): Catalogue {

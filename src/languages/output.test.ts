@@ -84,9 +84,9 @@ it.each([
   expect(output.replaced(line)).toBe(shown);
 });
 
-it('a fault is undone by the name that its button has', () => {
+it('a fault is undone by a name in plain words', () => {
   const title = titleOf({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
-  expect(translationOf('zh').output?.replaced(`Undone: ${title}`)).toBe('已撤销：切断电源 (kind-worker)');
+  expect(translationOf('zh').output?.replaced(`Undone: ${title}`)).toBe('已撤销：关闭 kind-worker 的电源');
 });
 
 describe('no sentence of ours is missed', () => {

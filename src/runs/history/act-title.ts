@@ -18,7 +18,7 @@ const FAULTS: Readonly<Record<string, (target: string) => string>> = {
   'zone-outage': (target) => `cut the power of zone ${target}`,
   'component-crash': (target) => `crash ${target}`,
   'component-slow': (target) => `slow down ${target}`,
-  'partition': (target) => `cut the network of ${target}`,
+  partition: (target) => `cut the network of ${target}`,
   'link-latency': (target) => `delay the packets of ${target}`,
   'message-drop': (target) => `drop packets of ${target}`,
   'etcd-slow-disk': (target) => `make the disk of ${target} slow`,
@@ -34,7 +34,7 @@ const FAULTS: Readonly<Record<string, (target: string) => string>> = {
   'cloud-api-slow': () => 'make the cloud API slow',
   'cloud-quota': () => 'use up the cloud quota',
   'cloud-lb-stop': () => 'stop a load balancer',
-  'chaos': () => 'start chaos',
+  chaos: () => 'start chaos',
 };
 
 /**

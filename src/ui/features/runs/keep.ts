@@ -1,7 +1,7 @@
 /** Stores every cluster that a page shows as an entry of its own, so that no cluster ever takes the place of another. */
 import { ENGINE_BUILD } from '../../../client/engine-connection.ts';
-import { type Saving, WorkStorage } from '../../kit/storage/work-storage.ts';
 import { rememberVisit } from '../../kit/first-visit.ts';
+import { type Saving, WorkStorage } from '../../kit/storage/work-storage.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { isOwnRun, markOwnFrom } from '../../session/authorship.ts';
 import { draftsStore, readDrafts } from '../../session/drafts.ts';
