@@ -8,7 +8,8 @@ import { button, commandLine, terminalOutput } from './locators.ts';
 import { clustersOfTab } from './stored-clusters.ts';
 import { like, say } from './words.ts';
 
-test.use({ reducedMotion: 'reduce' });
+// With an empty storage the terminal is open.
+test.use({ reducedMotion: 'reduce', storageState: { cookies: [], origins: [] } });
 
 const list = (page: Page): Locator => page.getByRole('dialog', { name: say('clusters.title') });
 const offer = (page: Page): Locator => page.getByRole('region', { name: say('clusters.title') });
@@ -62,7 +63,10 @@ test('a closed tab is offered to the next visit, with its branches, and so is it
   await next.reload();
   await expect(next.getByText(say('runs.backAfterReload'))).toBeVisible();
   await chooseInMainMenu(next, say('commands.history'));
-  await button(next, say('app/history.switchTo')).click();
+  await next
+    .getByRole('dialog')
+    .getByRole('button', { name: say('app/history.switchTo'), exact: true })
+    .click();
   await next.keyboard.press('Escape');
   await expectDeployments(next, ['undone', 'web']);
   await kept(next, '"names":["undone","web"]');
@@ -71,7 +75,7 @@ test('a closed tab is offered to the next visit, with its branches, and so is it
 });
 
 test('two tabs that open one cluster go on with one each, until everything is deleted', async ({ page, context }) => {
-  await page.goto('index.html');
+  await page.goto('index.html?seed=3');
   await deploy(page, 'both');
   await kept(page, '"names":["both"]');
   const second = await context.newPage();
@@ -96,7 +100,7 @@ test('two tabs that open one cluster go on with one each, until everything is de
 });
 
 test('a worker that dies is started again from the kept run', async ({ page }) => {
-  await page.goto('index.html');
+  await page.goto('index.html?seed=3');
   await deploy(page, 'web');
   await page.workers()[0]?.evaluate(() => void setTimeout(close));
   await expect(page.getByText(say('runs.restarted'))).toBeVisible();
@@ -122,7 +126,7 @@ test('a cluster that cannot be stored says so, and the page asks before it is cl
       throw new DOMException('The disk is full.', 'QuotaExceededError');
     };
   });
-  await page.goto('index.html');
+  await page.goto('index.html?seed=3');
   await commandLine(page).click();
   await deploy(page, 'web');
   await expect(page.getByRole('alert')).toContainText(say('failures.unsaved.run'));

@@ -62,6 +62,7 @@ export const FIGURES: Readonly<Record<string, Measurement>> = {
     moreIsBetter: true,
     measure: () => idle(3, HOUR_MS / 2, { profile: 'ha' }),
   },
+  'long-run': { unit: 'MB', target: 200, measure: async () => (await import('./long-run.ts')).longRun() },
   'grade-100': {
     unit: 'CPU s',
     target: 300,

@@ -4,11 +4,15 @@ import type { FromWorker, ToWorker } from '../../src/model/channel/messages.ts';
 import type { Query, QueryAnswers } from '../../src/model/channel/query.ts';
 import type { Act } from '../../src/model/protocol/act.ts';
 import { DEFAULT_CLUSTER } from '../../src/model/runs/run-start.ts';
+import { readRun } from '../../src/runs/file/run-file.ts';
 import { Host } from '../../src/worker/host.ts';
+import type { Measured, OwnUnit } from './figures.ts';
 
 const MINUTES = Number(process.env.MINUTES ?? 100);
 const ACTION_EVERY_MS = 40_000;
 const ACTIONS = (MINUTES * 60_000) / ACTION_EVERY_MS;
+
+const PAUSED = { playing: false, speed: 'story' } as const;
 
 const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
 
@@ -50,21 +54,41 @@ class Worker {
   }
 }
 
-/** The heap after each quarter of the run, in MB. */
-export function heapOfLongRun(): Record<string, number> {
+/** The heap that the run takes after each fifth of it, and how long a new worker needs to show it again. */
+export function longRun(): Measured {
+  const figures: Record<string, number | OwnUnit> = {};
+  const before = heapMb();
   const worker = new Worker();
-  const heap: Record<string, number> = {};
-  worker.send({ type: 'create', options: DEFAULT_CLUSTER, hasShop: true, playing: false, speed: 'story' });
+  const empty = cpuMsOf(() => worker.send({ type: 'create', options: DEFAULT_CLUSTER, ...PAUSED }));
+  worker.send({ type: 'create', options: DEFAULT_CLUSTER, hasShop: true, ...PAUSED });
   worker.send({ type: 'freePlay', isOn: true, isBrisk: true });
   for (let done = 1; done <= ACTIONS; done++) {
     const input = roundOf(`app-${Math.floor((done - 1) / 10)}`)[(done - 1) % 10];
     worker.send(input ? { type: 'input', id: done, input, joins: false } : { type: 'undo' }, { type: 'pause' });
-    worker.ask({ ask: 'lastAnswer' });
+    while (worker.ask({ ask: 'lastAnswer' }).isDone === false);
     worker.send({ type: 'advance', ms: ACTION_EVERY_MS });
-    if (done % Math.round(ACTIONS / 5) > 0) continue;
-    globalThis.gc?.();
-    heap[`minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = process.memoryUsage().heapUsed / 2 ** 20;
+    if (done % Math.round(ACTIONS / 5) === 0)
+      figures[`heap-at-minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = heapMb() - before;
   }
+  const point = worker.ask({ ask: 'resumePoint', record: { messages: [], captions: [], marks: [] } }) ?? undefined;
+  const text = JSON.stringify(worker.ask({ ask: 'ownRun', isQuick: true })?.run);
+  const reopened = cpuMsOf(() => new Worker().send({ type: 'load', run: readRun(text), resumePoint: point }));
+  return {
+    ...figures,
+    'open-empty': { value: empty, unit: 'CPU ms' },
+    reopen: { value: reopened, unit: 'CPU ms' },
+    stored: { value: (text.length + (point?.length ?? 0)) / 1e6, unit: 'MB' },
+  };
+}
 
-  return heap;
+function heapMb(): number {
+  globalThis.gc?.();
+  return process.memoryUsage().heapUsed / 1e6;
+}
+
+function cpuMsOf(work: () => void): number {
+  const began = process.cpuUsage();
+  work();
+  const { user, system } = process.cpuUsage(began);
+  return (user + system) / 1_000;
 }

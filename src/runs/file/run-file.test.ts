@@ -226,7 +226,7 @@ describe('loading a run', { timeout: 60_000 }, () => {
     expect(outcome).toMatchObject({
       missed: [
         { act: 'delete pod/gone', why: 'pods "gone" not found' },
-        { act: 'container-crash default/gone', why: expect.stringContaining('gone') },
+        { act: 'make a container of default/gone crash', why: expect.stringContaining('gone') },
       ],
     });
   });

@@ -88,9 +88,11 @@ export function resume(run: Run, text: string): Resumed | undefined {
   }
 }
 
-/** Reading a run may put the fields of an act in another order, so only their values count. */
+/** Storing a run drops the undefined fields of an act, and may put the others in another order. */
 const hashOf = (inputs: readonly RunInput[]): number =>
-  hash32(inputs.map(({ at, after, input }) => `${at} ${after} ${wordsOf(input).sort()}`).join());
+  hash32(
+    inputs.map(({ at, after, input }) => `${at} ${after} ${wordsOf(JSON.parse(JSON.stringify(input))).sort()}`).join(),
+  );
 
 /** `resume` is called again for each part that it has to wait for. */
 const parsedFor = new WeakMap<Run, ResumePoint>();

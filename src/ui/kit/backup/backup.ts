@@ -1,4 +1,5 @@
 /** Work that only the browser keeps. The page asks the browser not to delete it, and offers it as a file. */
+import { readJson } from '../../../model/text/read-json.ts';
 import { whyNotJson } from '../../../words/files.ts';
 import { saveFile } from '../files.ts';
 import { readTextFile } from '../read-file.ts';
@@ -24,7 +25,7 @@ export async function readCopy(backup: Backup, file: File): Promise<(() => unkno
   const load = backup.read(read.text);
   if (typeof load === 'function') return load;
   if (load === 'newer') return TEXT.newer(file.name);
-  const json = (await import('../../../model/text/read-json.ts')).readJson(read.text);
+  const json = readJson(read.text);
   const isDamaged = 'mistake' in json && read.text.includes('"orrery-');
   return isDamaged ? whyNotJson(json.mistake) : TEXT.other[backup.work](file.name);
 }
