@@ -12,7 +12,7 @@ import { uuidgen } from '../programs/utilities/random.ts';
 import { netstat, ss } from '../programs/utilities/sockets.ts';
 import { treeTool } from '../programs/utilities/tree.ts';
 import { xxd } from '../programs/utilities/xxd.ts';
-import { yq } from '../programs/utilities/yq.ts';
+import { yq } from '../programs/utilities/yq/index.ts';
 
 /** Small tools that workshops use, on the laptop, on nodes and in the containers whose images have them. */
 export default {
