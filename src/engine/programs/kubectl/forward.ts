@@ -1,5 +1,6 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { ForwardedTo } from '../../../model/protocol/terminal.ts';
 import type { Headers } from '../../os/shell/network.ts';
 import { next, type PortReply, type Run, random } from '../laptop/program.ts';
 import { wrong } from './failure.ts';
@@ -45,6 +46,7 @@ export function* portForward(kubectl: Kubectl): Run {
   const remotes = yield* listenAll(
     kubectl,
     pairs.map((pair) => portsOf(pair, found.object, pod)),
+    { pod: `${found.namespace}/${pod.metadata.name}`, node: pod.spec.nodeName ?? '' },
   );
   const path = `/api/v1/namespaces/${found.namespace}/pods/${pod.metadata.name}/portforward`;
   for (;;) {
@@ -78,12 +80,16 @@ export function* portForward(kubectl: Kubectl): Run {
 
 type Ports = readonly [local: number, remote: number];
 
-function* listenAll(kubectl: Kubectl, wanted: readonly Ports[]): Run<ReadonlyMap<number, number>> {
+function* listenAll(
+  kubectl: Kubectl,
+  wanted: readonly Ports[],
+  forDisplay: ForwardedTo,
+): Run<ReadonlyMap<number, number>> {
   const remotes = new Map<number, number>();
   const given = kubectl.flags.has('address') ? kubectl.flags.list('address') : ['localhost'];
   for (const [local, remote] of wanted) {
     const port = yield* chosen(local);
-    if (yield { ask: 'listen', port }) {
+    if (yield { ask: 'listen', port, forDisplay }) {
       remotes.set(port, remote);
       for (const address of given.flatMap((one) => (one === 'localhost' ? ['127.0.0.1', '[::1]'] : one)))
         kubectl.out(`Forwarding from ${address}:${port} -> ${remote}\n`);

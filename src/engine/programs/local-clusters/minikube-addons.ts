@@ -76,9 +76,7 @@ export function* dashboard(io: Io, options: Options, node: string): ShellRun {
   const port = Number(wanted) || 40_000 + Math.floor(io.world.random() * 20_000);
   const url = `http://127.0.0.1:${port}/api/v1/namespaces/${DASHBOARD}/services/http:${DASHBOARD}:/proxy/`;
   print(io, [options.has('url') ? url : `🎉  Opening ${url} in your default browser...`]);
-  io.err(
-    "This laptop has no browser, and the dashboard's pages are not modelled: Orrery's diagram shows the cluster. Ctrl-C ends the proxy.",
-  );
+  io.err("The dashboard's pages are not modelled: Orrery's diagram shows the cluster. Ctrl-C ends the proxy.");
   return { script: `kubectl proxy --port=${port} > /dev/null` };
 }
 

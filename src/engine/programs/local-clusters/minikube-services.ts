@@ -7,6 +7,7 @@ import type { Options } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { TUNNEL_PORT, type TunnelRoute } from '../laptop/ports.ts';
 import { next, type Run, request } from '../laptop/program.ts';
+import { openInBrowser } from '../laptop/programs/open.ts';
 import { fail } from '../node-tools/tool.ts';
 import type { MachineSummary } from './machines.ts';
 
@@ -68,12 +69,11 @@ export function* service(io: Io, options: Options, address: string): Run {
         115,
       );
   }
-  for (const { space, name, urls } of options.has('url') ? [] : found)
-    if (urls.length > 0)
-      print(io, [
-        `🎉  Opening service ${space}/${name} in default browser...`,
-        `This laptop has no browser: try curl ${urls[0]}`,
-      ]);
+  for (const { space, name, urls } of options.has('url') ? [] : found) {
+    if (urls[0] === undefined) continue;
+    print(io, [`🎉  Opening service ${space}/${name} in default browser...`]);
+    openInBrowser(io, urls[0]);
+  }
   return 0;
 }
 

@@ -78,6 +78,7 @@ describe('a cluster of minikube', () => {
     expect([status, output.includes('Opening')]).toEqual([115, false]);
     run('kubectl run web --image nginx -l app=web; sleep 20');
     expect(run('minikube service web')).toContain('Opening service default/web');
+    expect(cluster.terminal('1').opened?.address).toMatch(/^http:\/\/[\d.]+:3\d{4}$/);
   });
 
   it('tunnels to the whole range of its Services', () => {

@@ -55,7 +55,7 @@ export function actionsInDetails(session: Session, key: string): Choice[] {
   const beside = mainActions(session, selection).rows.map(({ choice }) => choice);
   const ids = [...offersBesideRepair(session, key), ...beside].map(({ id }) => id);
   return choicesFor(session, selection, ['change', 'traffic']).filter(
-    ({ id, group }) => ids.includes(id) && (group === 'change' || id === 'send-to-service'),
+    ({ id, group }) => id === 'browse' || (ids.includes(id) && (group === 'change' || id === 'send-to-service')),
   );
 }
 

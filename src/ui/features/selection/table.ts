@@ -18,6 +18,7 @@ import { connected } from '../actions/action.ts';
 import { openPicture } from '../pictures/open.ts';
 import { questionsAbout } from '../pictures/questions-about.ts';
 import { scaleBy } from '../pictures/scale.ts';
+import { browsing } from './browsing.ts';
 import { exposure, missingReadiness, releases, requests, serviceTypes, settings } from './changes.ts';
 import { type Choice, choiceOf, type Offer } from './choice.ts';
 import { cloudFaults } from './cloud-faults.ts';
@@ -57,6 +58,7 @@ const TABLE: readonly Row[] = [
   ['change', ({ object, machine }) => object && machine && machineOffers(object, machine)],
   ['cpu', ({ workload }) => workload && requests(workload, 'cpu')],
   ['memory', ({ workload }) => workload && requests(workload, 'memory')],
+  ['traffic', browsing],
   ['traffic', ({ session, workload }) => workload && [sendingUsers(session, workload)]],
   ['traffic', ({ session, service }) => service && serviceTraffic(session, service)],
   ['traffic', ({ session, object }) => object?.kind === 'Ingress' && [sendingThrough(session, keyIn(object))]],
@@ -106,6 +108,7 @@ export const MAIN: Readonly<Record<string, IconName>> = {
   'runtime-stop': 'pause',
   'component-crash': 'bolt',
   delete: 'trash',
+  browse: 'browser',
   inside: 'search',
 };
 

@@ -11,6 +11,7 @@ import { CLEAR } from '../../../os/shell/tools/watch.ts';
 import type { Program, Programs } from '../../../os/shell/world.ts';
 import { editor } from './editor.ts';
 import { git } from './git.ts';
+import { open } from './open.ts';
 import { NO_BUILDS, ssh } from './ssh.ts';
 import { fromTerminal, withinModel } from './transfer.ts';
 
@@ -78,7 +79,16 @@ const undo: Program = (argv, io) => {
 };
 
 /** What the laptop has and a node has not, or has in another way. */
-export const LAPTOP_PROGRAMS: Programs = { dig: noNames, host: noNames, nslookup: noNames, undo };
+export const LAPTOP_PROGRAMS: Programs = {
+  dig: noNames,
+  firefox: open,
+  'google-chrome': open,
+  host: noNames,
+  nslookup: noNames,
+  open,
+  undo,
+  'xdg-open': open,
+};
 
 /** What is installed on the laptop and the nodes beside kubectl and what every shell has. */
 export const PROGRAMS: Programs = {

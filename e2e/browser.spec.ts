@@ -1,0 +1,67 @@
+import { expect, type Page, test } from '@playwright/test';
+import { pane, toolTab } from './dock.ts';
+import { findings } from './findings.ts';
+import { asReturning, typeLine } from './free-play.ts';
+import { button, service, terminalOutput } from './locators.ts';
+import { like, say } from './words.ts';
+
+const browser = (page: Page) => pane(page, 'browser');
+const shown = (page: Page) => browser(page).frameLocator('iframe');
+
+async function visit(page: Page, address: string): Promise<void> {
+  await page.getByLabel(say('browser.address'), { exact: true }).fill(address);
+  await page.keyboard.press('Enter');
+}
+
+async function startWeb(page: Page, then: string): Promise<void> {
+  await asReturning(page);
+  await page.goto('index.html?seed=1');
+  await typeLine(
+    page,
+    `kubectl run web --image=nginx -l app=web && kubectl wait --for=condition=Ready pod/web && ${then}`,
+  );
+}
+
+test('a node port is offered, says which pod has answered, and explains a failure', async ({ page }) => {
+  await startWeb(page, 'kubectl create service nodeport web --tcp=80 --node-port=30042 && sleep 2 && echo "all"set');
+  await expect(terminalOutput(page)).toContainText('allset');
+  await toolTab(page, 'browser').click();
+  await button(browser(page), /:30042.*NodePort web/).click();
+  await expect(shown(page).getByRole('heading')).toHaveText('Welcome to nginx!');
+  await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web' }));
+  expect(await findings(page)).toEqual([]);
+  await visit(page, 'localhost:9');
+  await expect(browser(page)).toContainText(say('browser.notForwarded', { port: 9 }));
+
+  await toolTab(page, 'terminal').click();
+  await typeLine(page, 'kubectl delete pod web && sleep 2 && echo "all"gone');
+  await expect(terminalOutput(page)).toContainText('allgone');
+  await service(page, 'web').click();
+  await button(page, say('free-play.traffic.browse')).first().click();
+  await expect(browser(page)).toContainText('has no ready endpoints');
+});
+
+test('`open` shows a forwarded port, whose page runs nothing and loads nothing', async ({ page }) => {
+  const away = 'http://localhost:9/spy';
+  const html = [
+    `<meta http-equiv=refresh content="0;url=${away}"><link rel=prefetch href=${away}><link rel=stylesheet href=${away}>`,
+    `<style>@import url(${away}); h1 { color: rgb(1, 2, 3); background: url(${away}) }</style>`,
+    `<h1>Hello</h1><img src=/spy srcset=${away} onerror="top.document.title=1"><script>top.document.title=1</script>`,
+    `<form action=${away}><button>Send</button></form><iframe src=/spy></iframe><a href=two.html ping=${away} target=_top>Next</a>`,
+  ].join('');
+  const serve = (text: string, file: string): string =>
+    `echo '${text}' | kubectl exec -i web -- tee /usr/share/nginx/html/${file} > /dev/null`;
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  const pages = `${serve(html, 'index.html')} && ${serve('<p>Second</p>', 'two.html')}`;
+  await startWeb(page, `${pages}; kubectl port-forward web 8080:80 & sleep 1; open http://localhost:8080`);
+  await expect(shown(page).getByRole('heading')).toHaveCSS('color', 'rgb(1, 2, 3)');
+  await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web' }));
+  await shown(page).getByRole('button').click();
+  await shown(page).getByRole('link').click();
+  await expect(shown(page).getByText('Second')).toBeVisible();
+  await button(page, say('browser.back')).last().click();
+  await expect(shown(page).getByRole('heading')).toBeVisible();
+  expect(asked.filter((url) => /spy|two\.html/.test(url))).toEqual([]);
+  await expect(page).not.toHaveTitle('1');
+});

@@ -1,0 +1,123 @@
+/** The Browser asks with curl, at a terminal that is not shown. Its requests are part of the run like any other. */
+import { BROWSER_AGENT } from '../../../model/laptop.ts';
+import { addressOfHost, addressOfNode, nodeWithPort } from '../../../model/network/browser-addresses.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { quoted } from '../../../model/text/shell-word.ts';
+import type { Endpoint } from '../../../model/views/packet.ts';
+import type { Failure } from '../../../model/views/users.ts';
+import type { Session } from '../../session/session.ts';
+import { plain } from '../terminal/paint.ts';
+import { lookAt } from '../terminal/run.ts';
+import { act } from '../terminal/terminals.ts';
+
+const TERMINAL = 'lesson-browser';
+const HEAD = /^HTTP\/[\d.]+ (\d+).*\n((?:.+\n)*)\n/;
+const LOCALHOST = /^(localhost|127\.0\.0\.1|.*\.localhost|.*127[.-]0[.-]0[.-]1\.\w+\.io)$/;
+const LOOK_EVERY_MS = 40;
+const MOST_REDIRECTS = 10;
+/** By curl's exit codes. */
+const TROUBLES: Readonly<Record<number, Trouble>> = { 6: 'no-name', 7: 'refused', 28: 'silence' };
+
+export type Trouble =
+  | 'no-address'
+  | 'outside'
+  | 'no-name'
+  | 'refused'
+  | 'not-forwarded'
+  | 'silence'
+  | 'redirects'
+  | 'other';
+
+export interface Page {
+  readonly status: number;
+  readonly headers: string;
+  readonly body: string;
+}
+
+export interface Answer {
+  /** After redirects. */
+  readonly address: string;
+  readonly page?: Page;
+  readonly trouble?: Trouble;
+  /** What curl has said about it. */
+  readonly message?: string;
+  /** Where the request went wrong in the cluster. A page may have one too, such as a proxy's 503. */
+  readonly failure?: Failure | undefined;
+  /** The pod that the request has reached in the end. */
+  readonly endpoint?: Pick<Endpoint, 'pod' | 'node'> | undefined;
+  /** It has got the request in the place of the laptop, which does not forward the port. */
+  readonly atNode?: string | undefined;
+}
+
+export const headerOf = ({ headers }: Page, name: string): string | undefined =>
+  new RegExp(`^${name}: *(.*)`, 'im').exec(headers)?.[1];
+
+/** Each redirect is a request of its own, because it may lead to another host. */
+export async function load(session: Session, first: string): Promise<Answer> {
+  let url = URL.canParse(first) ? new URL(first) : undefined;
+  for (let redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
+    if (url === undefined || !/^https?:$/.test(url.protocol))
+      return { address: url?.href ?? first, trouble: 'no-address' };
+    const answer = await ask(session, url);
+    const next = answer.page && Math.floor(answer.page.status / 100) === 3 && headerOf(answer.page, 'location');
+    if (!next || !URL.canParse(next, url)) return answer;
+    url = new URL(next, url);
+  }
+  return { address: first, trouble: 'redirects' };
+}
+
+const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
+
+/** Workshops for Docker Desktop and its like reach a node's ports as localhost, while kind forwards only those that it is told to. */
+async function ask(session: Session, url: URL): Promise<Answer> {
+  const store = storeOf(session.mirror);
+  const port = portOf(url);
+  const known = /\.(nip|sslip)\.io$|^localhost$/.test(url.hostname) ? undefined : addressOfHost(store, url.hostname);
+  const answer = await request(session, url, known ? `--resolve ${quoted(`${url.hostname}:${port}:${known}`)} ` : '');
+  const isLocal = LOCALHOST.test(known ?? url.hostname);
+  if (answer.page !== undefined || !isLocal) return answer;
+  const node = nodeWithPort(store, port);
+  const hostname = addressOfNode(node);
+  if (hostname === undefined)
+    return answer.trouble === 'refused' ? { address: url.href, trouble: 'not-forwarded' } : answer;
+  const second = await request(
+    session,
+    Object.assign(new URL(url), { hostname }),
+    `-H ${quoted(`Host: ${url.host}`)} `,
+  );
+  return { ...second, address: url.href, atNode: node?.metadata.name };
+}
+
+/** The address of a node that has the port at which a command looks for localhost. */
+export function nodeBehindLocalhost({ mirror }: Session, command: string): string | undefined {
+  const [asked, port = '80'] = /^(?:curl|wget) .*?(?:localhost|127\.0\.0\.1)(?::(\d+))?/.exec(command) ?? [];
+  return asked === undefined ? undefined : addressOfNode(nodeWithPort(storeOf(mirror), Number(port)));
+}
+
+async function request(session: Session, url: URL, flags: string): Promise<Answer> {
+  const { source } = session;
+  const address = url.href;
+  const type = (text: string): Promise<void> => act(session, { act: 'type', terminal: TERMINAL, text });
+  const { from } = await lookAt(session, TERMINAL);
+  const before = await source.query({ ask: 'browserRequest' });
+  const forwarded = LOCALHOST.test(url.hostname)
+    ? (await source.query({ ask: 'laptop' })).forwards?.[portOf(url)]
+    : undefined;
+  await type(`curl ${quoted(address.replace(/#.*/, ''))} ${flags}-sSik -m 10 -A ${BROWSER_AGENT}\n`);
+  for (;;) {
+    const { hasUnread, waitsFor, download } = await lookAt(session, TERMINAL);
+    // Nothing fetches for this terminal, so the address has not been contacted.
+    if (download !== undefined) return type('\x03').then(() => ({ address, trouble: 'outside' }));
+    if (!hasUnread && waitsFor === 'command') break;
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  }
+  const { text, status } = await source.query({ ask: 'terminal', id: TERMINAL, since: from });
+  const last = await source.query({ ask: 'browserRequest' });
+  const { failure, endpoint = forwarded } = (last?.id === before?.id ? undefined : last) ?? {};
+  const output = plain(text).replaceAll('\r', '').replace(/^.*\n/, '').replace(/\$ $/, '');
+  const [head, code, headers = ''] = HEAD.exec(output) ?? [];
+  if (head !== undefined)
+    return { address, page: { status: Number(code), headers, body: output.slice(head.length) }, failure, endpoint };
+  const message = output.replace(/^curl: \(\d+\) /m, '').trim();
+  return { address, trouble: TROUBLES[status] ?? 'other', message, failure, endpoint };
+}
