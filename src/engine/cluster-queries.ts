@@ -19,6 +19,7 @@ import type { PictureQuery } from '../model/pictures/queries.ts';
 import type { Diagnosis, DiagnosisOptions } from '../model/protocol/diagnosis.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../model/protocol/node-details.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
+import type { BrowserRequest } from '../model/views/users.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
 import type { ApiServerProcess } from './components/apiserver/state.ts';
 import type { Store } from './components/etcd/state.ts';
@@ -280,6 +281,11 @@ export class ClusterQueries {
    */
   follow(id?: number | RequestLike): FollowedRequest | undefined {
     return this.inputs.users && part('queries').followRequest(this.inputs.users, this.site, this.faults, id);
+  }
+
+  /** The last request of the page's Browser that has gone through the cluster's network. */
+  browserRequest(): BrowserRequest | undefined {
+    return this.inputs.users && part('queries').browserRequest(this.inputs.users);
   }
 
   /** What the picture of an idea needs to know. These queries belong to the page, and change with it. */

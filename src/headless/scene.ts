@@ -90,7 +90,8 @@ export const answered = (view: View, { cluster, state }: WatchedCluster, focus: 
         query.ask === 'lastAnswer' ||
         query.ask === 'prognoses' ||
         query.ask === 'ownRun' ||
-        query.ask === 'resumePoint'
+        query.ask === 'resumePoint' ||
+        query.ask === 'runUpToHere'
       )
         throw new Error(`A view cannot ask for ${query.ask}.`);
       return answerOf(query, cluster, () => {

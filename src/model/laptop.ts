@@ -25,3 +25,6 @@ export const writeFileAct = (name: string, text: string): Act => ({
   terminal: HIDDEN_TERMINAL,
   text: linesToWrite(name, text),
 });
+
+/** The User-Agent of the page's Browser. */
+export const BROWSER_AGENT = 'Mozilla/5.0';

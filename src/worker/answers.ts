@@ -14,7 +14,10 @@ import { tryApply } from './try-apply.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
 export function answerOf(
-  query: Exclude<Query, { ask: 'acts' | 'call' | 'lastAnswer' | 'ownRun' | 'prognoses' | 'resumePoint' }>,
+  query: Exclude<
+    Query,
+    { ask: 'acts' | 'call' | 'lastAnswer' | 'ownRun' | 'prognoses' | 'resumePoint' | 'runUpToHere' }
+  >,
   cluster: SimulatedCluster,
   run: (isQuick?: boolean, sight?: object) => Run,
 ): QueryAnswers[keyof QueryAnswers] {
@@ -60,6 +63,8 @@ export function answerOf(
     }
     case 'commandHistory':
       return cluster.commandHistory(query.id);
+    case 'browserRequest':
+      return cluster.browserRequest() ?? null;
     case 'laptop':
       return cluster.laptop();
     case 'laptopFile':

@@ -10,7 +10,7 @@ import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import type { History } from '../runs/history/history.ts';
 import { withBranches } from '../runs/saving/branches.ts';
 import { resumePointOf } from '../runs/saving/resume-point.ts';
-import { actsOf, runOf, wholeRunOf } from '../runs/saving/run-of.ts';
+import { actsOf, runOf, runUpToHere, wholeRunOf } from '../runs/saving/run-of.ts';
 import { Answerer } from './answerer.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
@@ -255,6 +255,7 @@ export class Host {
     // The reader has opened a terminal, and its first command is not to wait for a download.
     if (query.ask === 'terminal') this.parts.fetchAhead(['terminal']);
     if (query.ask === 'acts') return actsOf(query, `${number}/${history.branch}`, history);
+    if (query.ask === 'runUpToHere') return runUpToHere(history, query.sight);
     if (query.ask === 'prognoses') {
       // The step that the reader waits for comes first.
       if (this.visible && this.player.story.keepsReaderWaiting) return { prognoses: [], isDone: false };

@@ -9,6 +9,7 @@ export const download: Download = (name) => {
   if (name === 'comparison') return import('./comparison/side-by-side.ts');
   if (name === 'drill') return import('../own-app/play/index.ts');
   if (name === 'lessons') return import('../lessons/playing.ts');
+  if (name === 'sharing') return import('../runs/sharing/index.ts');
   if (name === 'import') return import('../own-app/import/index.ts');
   return name === 'teaching' ? import('../lessons/teaching.ts') : import(`../engine/parts/${name}.ts`);
 };

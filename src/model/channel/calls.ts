@@ -6,6 +6,7 @@
 import type { DrillCalls } from '../drill/protocol.ts';
 import type { ImportCalls } from '../import/protocol.ts';
 import type { Telling, WholeStory } from '../protocol/story.ts';
+import type { SharingCalls } from '../runs/sharing.ts';
 import type { Setback } from '../steps/setback.ts';
 import type { UsersSpec } from '../views/users.ts';
 
@@ -14,6 +15,7 @@ export interface Services {
   run: RunCalls;
   import: ImportCalls;
   drill: DrillCalls;
+  sharing: SharingCalls;
 }
 
 export interface RunCalls {

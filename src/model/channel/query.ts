@@ -16,7 +16,7 @@ import type { FaultKind } from '../state/faults.ts';
 import type { MessageView } from '../state/frame.ts';
 import type { RequestPath } from '../views/request-path.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
-import type { FollowedRequest, RequestLike } from '../views/users.ts';
+import type { BrowserRequest, FollowedRequest, RequestLike } from '../views/users.ts';
 import type { CallMessage, CallReply } from './calls.ts';
 
 /** A question to the engine; it costs no virtual time. */
@@ -57,6 +57,7 @@ export type Query =
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
   /** The last command lines of a terminal, oldest first. */
   | { readonly ask: 'commandHistory'; readonly id: string }
+  | { readonly ask: 'browserRequest' }
   | { readonly ask: 'laptop' }
   /** The path is absolute, or begins in the home directory. */
   | { readonly ask: 'laptopFile'; readonly path: string }
@@ -88,6 +89,8 @@ export type Query =
    * there is a point only if a replay would be slow.
    */
   | { readonly ask: 'resumePoint'; readonly record?: RunRecord }
+  /** The run up to the shown moment. */
+  | { readonly ask: 'runUpToHere'; readonly sight?: object }
   | { readonly ask: 'digest' };
 
 export interface MessageDetail {
@@ -131,6 +134,7 @@ export interface QueryAnswers {
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalAnswer;
   readonly commandHistory: readonly string[];
+  readonly browserRequest: BrowserRequest | null;
   readonly laptop: LaptopView;
   readonly laptopFile: string | null;
   readonly outputOfRead: string | null;
@@ -147,6 +151,7 @@ export interface QueryAnswers {
   readonly run: Run;
   /** `number` is the one that its frames have. */
   readonly ownRun: { readonly run: Run; readonly number: number; readonly hasOnlySetUp: boolean } | null;
+  readonly runUpToHere: Run;
   readonly acts: RunActs;
   /** Null while an act waits for its outcome. */
   readonly resumePoint: string | null;

@@ -16,6 +16,8 @@ export interface TerminalView {
   readonly editor?: { readonly path: string; readonly text: string };
   /** An address outside the model that a command waits for; the act `download` brings it. */
   readonly download?: string;
+  /** The last address that a command here has handed to the Browser. */
+  readonly opened?: Opened;
   /** The node on which its shell runs, after `ssh`. */
   readonly host?: string;
   /** The working directory of its shell. */
@@ -36,4 +38,18 @@ export interface LaptopView {
   readonly files: readonly string[];
   /** The ports on which a command listens, such as `kubectl port-forward`. */
   readonly ports: readonly number[];
+  /** Where those of `kubectl port-forward` lead. */
+  readonly forwards?: Readonly<Record<number, ForwardedTo>>;
+}
+
+export interface Opened {
+  readonly address: string;
+  /** Grows with each address, so that the same one can be opened again. */
+  readonly number: number;
+}
+
+export interface ForwardedTo {
+  /** As `namespace/name`. */
+  readonly pod: string;
+  readonly node: string;
 }

@@ -326,3 +326,11 @@ export type Failure =
 
 /** Why requests wait in a container: all its workers are busy, it is throttled, or the node has no CPU to spare. */
 export type SlowedBy = 'workers' | 'cpu-limit' | 'node-cpu';
+
+/** What has become of a request of the page's Browser. */
+export interface BrowserRequest {
+  readonly id: number;
+  /** The pod that has answered, or should have. */
+  readonly endpoint?: { readonly pod: string; readonly node: string };
+  readonly failure?: Failure | undefined;
+}

@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../engine/cluster.ts';
+import { type ClusterOptions, choicesUpTo } from '../../engine/cluster.ts';
 import { isFields } from '../../model/api/unvalidated.ts';
 import type { Query } from '../../model/channel/query.ts';
 import type { Run, RunActs, RunInput } from '../../model/runs/run.ts';
@@ -45,11 +45,29 @@ export function runOf(history: History | undefined, options: ClusterOptions, sig
   return isBefore(here, end) ? { ...run, shown: here.at } : run;
 }
 
-/** What of the present branch is news to somebody who knows so much. */
-export function actsOf(known: Query & { ask: 'acts' }, branch: string, { script, cluster }: History): RunActs {
+/** A run in which nothing has been done. */
+export const emptyRunOf = (options: ClusterOptions): Run => ({ ...runOf(undefined, options), name: 'main' });
+
+/** The shown branch up to the shown moment, with no trace of what comes later. */
+export function runUpToHere({ cluster, entered }: History, sight?: object): Run {
+  const { last, saved = {} } = cluster.kernel.choices;
+  const made = new Set(choicesUpTo(last).map(({ key }) => key));
+  const loaded = Object.fromEntries(Object.entries(saved).filter(([key]) => made.has(key)));
+  return {
+    ...emptyRunOf(cluster.options),
+    inputs: entered.map(savedInput),
+    until: cluster.position,
+    choices: choicesToSave(last, wordsOf([entered.map(({ input }) => input), sight]).join(' '), loaded),
+    digest: cluster.digest(),
+    ending: endingOf(cluster),
+  };
+}
+
+/** What of the present branch, up to the shown moment, is news to somebody who knows so much. */
+export function actsOf(known: Query & { ask: 'acts' }, branch: string, { entered, cluster }: History): RunActs {
   const from = known.branch === branch ? known.from : 0;
   const choices = from === 0 ? cluster.kernel.choices.saved : undefined;
-  const inputs = script.inputs.slice(from).map(savedInput);
+  const inputs = entered.slice(from).map(savedInput);
   return { branch, options: cluster.options, ...(choices && { choices }), from, inputs };
 }
 

@@ -9,6 +9,10 @@ import type { Session } from './session.ts';
 /** The lesson that is open, as free play sees it. */
 export interface Guide {
   readonly title?: string | undefined;
+  /** The lesson as its author wrote it. */
+  readonly written?: unknown;
+  /** The saved lesson without what comes after its shown stop, for a run that ends there. */
+  readonly lessonSoFar?: () => unknown;
   /** It keeps its place while the cluster is used for something else. */
   readonly isHeld: boolean;
   /** It has stopped the clock to wait for the reader. */

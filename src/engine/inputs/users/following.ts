@@ -1,5 +1,6 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
-import type { About, Failure, FollowedRequest, RequestLike, Stop } from '../../../model/views/users.ts';
+import { BROWSER_AGENT } from '../../../model/laptop.ts';
+import type { About, BrowserRequest, Failure, FollowedRequest, RequestLike, Stop } from '../../../model/views/users.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { networkOf } from '../../packets/machine-network.ts';
@@ -23,6 +24,17 @@ export function followRequest(
   const key = String(id);
   const found = typeof id === 'object' ? newestLike(usersState, id) : (over.get(key) ?? underWay.get(key));
   return found && followed(usersState, site, faults, found);
+}
+
+/** The last request of the page's Browser that has gone through the cluster's network. */
+export function browserRequest({ over }: UsersState): BrowserRequest | undefined {
+  const found = [...over.values()].findLast(
+    ({ script }) => script?.terminal !== undefined && script.sent?.headers['user-agent'] === BROWSER_AGENT,
+  );
+  if (found === undefined) return undefined;
+  // A proxy answers by itself if its own request has failed.
+  const { endpoint } = found.inner?.status == null ? found : found.inner;
+  return { id: found.id, failure: found.inner?.failure ?? found.failure, ...(endpoint && { endpoint }) };
 }
 
 function followed(usersState: UsersState, site: Site, faults: readonly ActiveFault[], found: Request): FollowedRequest {

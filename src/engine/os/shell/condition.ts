@@ -86,7 +86,7 @@ function unary(operator: string, value: string, io: Io): boolean {
   if (/[Lh]/.test(operator)) return world.readLink(path(value)) !== undefined;
   if (value === '' || /[tpSbkgu]/.test(operator)) return false;
   if (isAssumed(io, value)) return true;
-  const text = world.readFile(path(value));
+  const text = world.peekFile(path(value));
   const isDirectory = world.list(path(value)) !== undefined;
   if (operator === '-d') return isDirectory;
   if (operator === '-f') return text !== undefined;

@@ -7,6 +7,8 @@ import { absolute } from './paths.ts';
 export interface FileSystem {
   /** Undefined if there is no such file. */
   readFile(path: string): string | undefined;
+  /** The same, for who needs only to know whether the file is there, or its size. */
+  peekFile(path: string): string | undefined;
   /** Writes or appends; false if there is no such directory, no permission or no space. */
   writeFile(path: string, text: string, append: boolean): boolean;
   /** Removes a file or a directory with all in it; false if there was none, or it has to stay. */
@@ -257,6 +259,7 @@ export function fileSystem(layout: Layout): FileSystem {
 
   return {
     readFile: following(readFile),
+    peekFile: following(readFile),
     writeFile: following(writeFile),
     list: following(list),
     stat: following(stat),

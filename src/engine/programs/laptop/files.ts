@@ -5,6 +5,7 @@ import { directories, treeOf } from '../../os/shell/disk.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { type DiskLocation, type FileSystem, fileSystem, type User } from '../../os/shell/file-system.ts';
 import { accountFiles } from '../../os/shell/operating-systems.ts';
+import { withUsesNoted } from './file-uses.ts';
 import type { Laptop } from './state.ts';
 
 export const HOME = LAPTOP_HOME;
@@ -32,7 +33,7 @@ export function laptopFiles({ files }: Laptop, now = 0): FileSystem {
 
 /** The files that a shell works on: the laptop's, or after `ssh` those of that machine. */
 export function filesAt(laptop: Laptop, env: Env, host: string | undefined): FileSystem {
-  if (host === undefined) return laptopFiles(laptop, env.wallNow);
+  if (host === undefined) return withUsesNoted(laptopFiles(laptop, env.wallNow));
   const config = env.machineAt?.(host)?.config as NodeSetup | undefined;
   if (config === undefined) return unreachable(host);
   // A load balancer or a machine for etcd has no containers to share a disk with.
@@ -46,6 +47,7 @@ function unreachable(host: string): FileSystem {
   };
   const reads = {
     readFile: fail,
+    peekFile: fail,
     list: fail,
     stat: fail,
     refusal: fail,

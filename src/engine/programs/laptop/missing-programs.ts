@@ -34,7 +34,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   'make task just': 'Look up the commands of the target in its file, and type them.',
   'brew choco winget scoop snap yum dnf apk pip pip3 gem asdf arkade': 'Nothing needs installing, so skip this step.',
   'code gedit subl notepad micro pico nvim': 'Edit a file with vi FILE.',
-  'open xdg-open firefox google-chrome http https lynx w3m': 'Request the address with curl.',
+  'http https lynx w3m': 'Request the address with curl.',
   'siege wrk k6 vegeta fortio locust': 'Send load with hey -z 30s URL or ab -n 1000 URL.',
   'tmux screen': 'Open another terminal, or end a command with & to run it in the background.',
   'top htop': 'Use kubectl top nodes or kubectl top pods, which need metrics-server.',

@@ -1,4 +1,5 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { ForwardedTo } from '../../../model/protocol/terminal.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
 import type { MachineQueries, MachineQuery } from '../../os/node/machine-requests.ts';
@@ -21,6 +22,8 @@ export interface TerminalWorld extends ShellWorld {
   readonly usedBytes: () => number;
   /** Tells the page what a command has printed while it applied a manifest. */
   readonly noteApplied: (command: string, printed: string, isDone: boolean) => void;
+  /** Asks the page to show an address in its Browser. */
+  readonly noteOpened: (address: string) => void;
 }
 
 export function invocationOf(argv: readonly string[], io: Io<TerminalWorld>): Invocation {
@@ -95,7 +98,7 @@ export type LaptopCall =
   /** Answered at once with the number of a stream, whose end brings what came of it. */
   | { readonly ask: 'machine'; readonly query: MachineQuery; readonly host?: string }
   /** Takes a port of its computer; false when another process has it. */
-  | { readonly ask: 'listen'; readonly port: number }
+  | { readonly ask: 'listen'; readonly port: number; readonly forDisplay?: ForwardedTo }
   /** Asks the process that has a port; answered with nothing when there is none. */
   | { readonly ask: 'dial'; readonly port: number; readonly request: HttpRequest; readonly timeoutMs?: number }
   | { readonly ask: 'respond'; readonly to: string; readonly reply: PortReply }

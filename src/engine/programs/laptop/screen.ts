@@ -44,7 +44,9 @@ export function viewTerminal(laptop: Laptop | undefined, id: string, since: numb
   const busy = editor !== undefined ? 'editor' : takesLine ? 'line' : 'nothing';
   const waitsFor = terminal.waitsFor === 'nothing' ? busy : terminal.waitsFor;
   const { state, host } = laptop.shells.get(id) ?? {};
+  const opened = laptop.forDisplay?.opened;
   const more = {
+    ...(opened?.terminal === id && { opened }),
     ...(editor && { editor }),
     ...(download && { download }),
     ...(host && { host }),

@@ -240,6 +240,10 @@ function worldOf(step: LaptopStep, id: string, events: CommandEvent[]): Terminal
       ),
     noteCommand: (event) => void events.push(event),
     noteApplied: (...outcome) => noteApplied(laptop, env.now, ...outcome),
+    noteOpened(address) {
+      const number = (laptop.forDisplay?.opened?.number ?? 0) + 1;
+      laptop.forDisplay = { ...laptop.forDisplay, opened: { terminal, address, number } };
+    },
     find: (words) => {
       const name = baseName(words[0] ?? '');
       const killer = host !== undefined && nodeKiller(step, id, name, words.slice(1));

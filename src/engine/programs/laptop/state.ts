@@ -1,6 +1,7 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Applied } from '../../../model/protocol/applied.ts';
 import type { RanLine } from '../../../model/protocol/ran-line.ts';
+import type { ForwardedTo, Opened } from '../../../model/protocol/terminal.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
@@ -25,6 +26,8 @@ export interface Laptop {
   forDisplay?: {
     /** The last manifests that programs here have applied or deleted. */
     readonly applies?: readonly Applied[];
+    /** The last address that a command has handed to the Browser. */
+    readonly opened?: Opened & { readonly terminal: string };
     readonly failures?: readonly FailedCommand[];
     /** The last command lines of each terminal. */
     readonly lines?: Readonly<Record<string, readonly RanLine[]>>;
@@ -116,6 +119,8 @@ export interface Process {
   readonly host?: string;
   /** Ports of its computer that it listens on. */
   readonly ports?: readonly number[];
+  /** The pod that they lead to. */
+  readonly forDisplay?: ForwardedTo;
   /** What it waits for. */
   readonly ask: LaptopCall;
   /** That call has not been made yet: too many programs were begun at once. */

@@ -125,7 +125,11 @@ function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopC
       return undefined;
     case 'listen':
       if (listenerAt(laptop, host, ask.port) !== undefined) return { reply: false };
-      laptop.processes.set(id, { ...process, ports: [...(process.ports ?? []), ask.port] });
+      laptop.processes.set(id, {
+        ...process,
+        ports: [...(process.ports ?? []), ask.port],
+        ...(ask.forDisplay && { forDisplay: ask.forDisplay }),
+      });
       return { reply: true };
     case 'dial': {
       const [listener] = listenerAt(laptop, host, ask.port) ?? [];

@@ -11,8 +11,12 @@ export function viewLaptop({ files, processes }: Laptop): LaptopView {
     path.startsWith('examples/') && examples().has(path.slice('examples/'.length));
   const isHidden = (path: string): boolean => /(^|\/)\./.test(path);
   const ports = [...processes.values()].flatMap(({ host, ports = [] }) => (host === undefined ? ports : []));
+  const forwards = [...processes.values()].flatMap(({ host, ports = [], forDisplay }) =>
+    host === undefined && forDisplay ? ports.map((port) => [port, forDisplay] as const) : [],
+  );
   return {
     files: paths.filter((path) => !isExample(path) && !isHidden(path)).sort(),
     ports: ports.filter((port) => port > 0),
+    ...(forwards.length > 0 && { forwards: Object.fromEntries(forwards) }),
   };
 }

@@ -25,6 +25,7 @@ export async function saveRun(session: Session): Promise<void> {
 
 export async function downloadRun(run: Moment): Promise<void> {
   saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
+  await (await import('../../session/private-values.ts')).saySecretsInFile(session, [run], []);
 }
 
 /** Lets the reader choose a saved run, and replays it. */

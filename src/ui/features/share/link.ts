@@ -1,54 +1,61 @@
+import type { Run } from '../../../model/runs/run.ts';
 import { copyText } from '../../kit/files.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
-import { mayShare, SHARE } from '../../session/sharing.ts';
-import type { Moment } from '../runs/read.ts';
+import { SHARE } from '../../session/sharing.ts';
+import type { Prepared } from './shared-moment.ts';
 
-const moments = () => import('../runs/moment.ts');
-const textOfRun = async (run: Moment): Promise<string> =>
-  (await import('../../../runs/file/run-file.ts')).writeRun(run);
+const code = () => import('./shared-moment.ts');
 
-/** Whoever is given a detour gets its cluster, without the lesson. */
-async function currentRun(session: Session): Promise<Moment> {
-  const moment = await (await moments()).takeMoment(session);
-  const { detour, lesson: _, ...sight } = moment.sight;
-  return detour ? { ...moment, sight } : moment;
-}
+type Write = (session: Session, prepared: Prepared, run: Run) => Promise<string>;
 
-/** Rejects if the user decides to keep it private. */
-async function runToShare(session: Session): Promise<Moment> {
-  const run = await currentRun(session);
-  if (!mayShare(run)) throw new Error(SHARE.keptPrivate);
-  return run;
+const asAddress: Write = async (...given) => (await code()).addressOf(...given);
+
+const asFile: Write = async (_, { sight }, run) =>
+  (await import('../../../runs/file/run-file.ts')).writeRun({ ...run, sight });
+
+/** An address that replays the run up to what is shown. Rejects if the user decides to keep it private. */
+export async function linkOfRun(session: Session): Promise<string> {
+  const { prepareMoment, chosenRun } = await code();
+  const prepared = await prepareMoment(session);
+  const run = await chosenRun(session, prepared.about);
+  if (run === undefined) throw new Error(SHARE.cancelled);
+  return asAddress(session, prepared, run);
 }
 
 /** Puts the run on the clipboard, for a report. */
-export const copyRun = (session: Session): Promise<void> => copyText(runToShare(session).then((run) => textOfRun(run)));
-
-/** An address that replays the run up to what is shown. */
-export async function linkOfRun(session: Session): Promise<string> {
-  const run = await runToShare(session);
-  const [{ fragmentOf }, { pictureForLink }] = await Promise.all([moments(), import('./link-picture.ts')]);
-  // A run that fits into a link only without its picture goes without.
-  const fragment = await fragmentOf({ ...run, picture: await pictureForLink(session, run) }).catch(() =>
-    fragmentOf(run),
-  );
-  return `${location.origin}${location.pathname}${fragment}`;
+export async function copyRun(session: Session): Promise<void> {
+  if (!(await copy(session, asFile))?.isCopied) throw new Error(SHARE.cancelled);
 }
 
 /** Puts such an address on the clipboard, or where there is none into the address bar; says which, or why not. */
 export async function copyLink(session: Session): Promise<void> {
-  const link = linkOfRun(session);
   try {
-    await copyText(link);
-    say(session, SHARE.linkCopied);
-  } catch {
-    await link.then(
-      (address) => {
-        history.replaceState(null, '', address);
-        say(session, SHARE.linkInAddress);
-      },
-      (error: Error) => say(session, SHARE.noLink(error.message)),
-    );
+    const copied = await copy(session, asAddress);
+    if (copied === undefined) return;
+    if (!copied.isCopied) history.replaceState(null, '', copied.text);
+    say(session, copied.isCopied ? SHARE.linkCopied : SHARE.linkInAddress);
+  } catch (error) {
+    say(session, SHARE.noLink((error as Error).message));
   }
+}
+
+/** Undefined if the user has cancelled. The clipboard is written in a click: this one, or the one that answers the question. */
+async function copy(session: Session, write: Write): Promise<{ text: string; isCopied: boolean } | undefined> {
+  const preparing = code().then(({ prepareMoment }) => prepareMoment(session));
+  const atOnce = preparing.then(async (prepared) =>
+    (await code()).needsQuestion(prepared.about) ? undefined : write(session, prepared, prepared.about.run),
+  );
+  const first = isCopied(atOnce.then((text) => text ?? Promise.reject(new Error(SHARE.cancelled))));
+  const plain = await atOnce;
+  if (plain !== undefined) return { text: plain, isCopied: await first };
+  const prepared = await preparing;
+  const run = await (await code()).chosenRun(session, prepared.about);
+  if (run === undefined) return undefined;
+  const text = write(session, prepared, run);
+  return { isCopied: await isCopied(text), text: await text };
+}
+
+function isCopied(text: Promise<string>): Promise<boolean> {
+  return Promise.allSettled([text, copyText(text)]).then(([, { status }]) => status === 'fulfilled');
 }

@@ -2,6 +2,7 @@ import type { TerminalAnswer } from '../../../model/channel/query.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { openInBrowser } from '../../session/browser.ts';
 import { attempt } from '../../session/cluster.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -140,7 +141,8 @@ async function readOn(session: Session): Promise<void> {
 }
 
 function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | undefined): void {
-  const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
+  const isOpened = known !== undefined && answer.opened?.number !== known.opened?.number;
+  const isSame = !isOpened && answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
   const reader = readerOf(session);
   const output = reader.unshown?.place === reader.shownPlace ? reader.unshown.text : '';
   if (isSame && answer.text + output === '' && answer.download === known.download && answer.changeAt === known.changeAt)
@@ -156,6 +158,9 @@ function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | 
     edition: known ? edition : edition + 1,
     isOwn: reader.ownEpoch === session.mirror.epoch,
   }));
+  // A replay, or a teacher's command, sends no new request.
+  if (isOpened && answer.opened && terminalsStore(session).getState().isOwn && !isInPast(session))
+    openInBrowser(session, answer.opened.address, false);
 }
 
 /** The last line is the prompt, or what a command is still printing. */

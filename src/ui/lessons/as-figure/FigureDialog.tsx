@@ -2,15 +2,15 @@ import { type ReactNode, useEffect, useState } from 'react';
 import english from '../../../languages/en/ideas/as-figure.json';
 import { catalogue } from '../../../words/catalogue.ts';
 import styles from '../../features/pictures/pictures.module.css';
-import { takeMoment } from '../../features/runs/moment.ts';
+import { runToShare } from '../../features/share/run-to-share.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { copyText } from '../../kit/files.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { openBackgroundEngine } from '../../session/background-engine.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
-import { openBackgroundEngine } from '../player/background.ts';
 import { figureText } from './figure-text.ts';
 
 const TEXT = catalogue('ideas/as-figure', english);
@@ -24,7 +24,7 @@ export default function FigureDialog(): ReactNode {
     const engine = openBackgroundEngine();
     const write = async ({ view }: Session): Promise<string> => {
       const { address, choices } = view.getState();
-      return figureText(await engine.call('teaching', 'actions', await takeMoment(session, true)), address, choices);
+      return figureText(await engine.call('teaching', 'actions', await runToShare(session)), address, choices);
     };
     void write(session).then(setText, setText).finally(engine.close);
     return engine.close;

@@ -8,7 +8,7 @@ import { markingStore, openRow } from './marking.ts';
 
 vi.mock('../../../client/engine-connection.ts', () => ({ openLine: () => ({ post() {}, close() {} }) }));
 vi.mock('../player/runner.ts', () => ({ openLesson: vi.fn() }));
-vi.mock('../player/background.ts', () => ({
+vi.mock('../../session/background-engine.ts', () => ({
   openBackgroundEngine: () => ({ call: async () => ({ visits: [] }), close() {} }),
 }));
 

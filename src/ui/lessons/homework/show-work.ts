@@ -1,8 +1,8 @@
 import type { HandIn } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { openBackgroundEngine } from '../../session/background-engine.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
-import { openBackgroundEngine } from '../player/background.ts';
 import { type Opening, openLesson } from '../player/runner.ts';
 import { areAllDone } from '../player/task-stops.ts';
 

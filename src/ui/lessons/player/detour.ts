@@ -12,9 +12,9 @@ import { openView } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
 import { type Detour, detourStore, type HeldPlace } from './detour-store.ts';
 import { bringUsers } from './detour-users.ts';
-import { goOnInTime, interrupt, tell, visitsSoFar, walkOf } from './runner.ts';
+import { goOnInTime, interrupt, tell, walkOf } from './runner.ts';
 import { keepsPicture } from './stop-view.ts';
-import { type LessonPlace, lessonStore } from './store.ts';
+import { type LessonPlace, lessonStore, visitsSoFar } from './store.ts';
 
 /** Leaving and returning take turns. They have a queue of their own, because the lesson ignores presses meanwhile. */
 const queueOf = perSession(() => new Queue());

@@ -22,7 +22,16 @@ import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
-import { isAtEnd, type LessonPlace, type LessonState, lessonStore, NO_LESSON, sentenceOf, stopOf } from './store.ts';
+import {
+  isAtEnd,
+  type LessonPlace,
+  type LessonState,
+  lessonStore,
+  NO_LESSON,
+  sentenceOf,
+  stopOf,
+  visitsSoFar,
+} from './store.ts';
 import { areAllDone, keepMarks, marksOf, noteInVisit, taskQuestionOf } from './task-stops.ts';
 import { Telling, type TellingPlace } from './telling.ts';
 import { TEXT } from './text.ts';
@@ -263,12 +272,6 @@ function forgetOtherFuture(session: Session): void {
   walkOf(session).branch = session.mirror.branch;
   set(session, { visits: visitsSoFar(state(session)) });
 }
-
-/** The visits without what comes after that place. */
-export const visitsSoFar = ({ visits, index, phase }: LessonPlace): LessonPlace['visits'] =>
-  visits
-    .slice(0, index + 1)
-    .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit));
 
 async function enter(session: Session, index: number, prepared?: Promise<Entry>): Promise<void> {
   forgetOtherFuture(session);

@@ -96,6 +96,8 @@ function asGuide(session: Session, state: LessonState): Guide {
   const turn: Guide['turn'] = (way) => void runner().then((moves) => moves[way](session));
   return {
     title: state.lesson?.title,
+    written: state.lesson,
+    lessonSoFar: () => ({ id, text, place: { ...placeOf(state), visits: visitsSoFar(state) } }),
     isHeld,
     ownsPause: phase !== 'playing' || auto !== 'nothing',
     movesClock: isPlaying && auto !== 'nothing',
@@ -155,6 +157,12 @@ export const linkedNameOf = ({ id, release }: Pick<LessonState, 'id' | 'release'
 
 export const isAtEnd = ({ lesson, index, phase }: LessonState): boolean =>
   phase === 'reached' && index + 1 === lesson?.stops.length;
+
+/** The visits without what comes after that place. */
+export const visitsSoFar = ({ visits, index, phase }: LessonPlace): LessonPlace['visits'] =>
+  visits
+    .slice(0, index + 1)
+    .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit));
 
 export const placeOf = ({
   lesson,

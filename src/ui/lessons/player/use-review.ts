@@ -3,7 +3,7 @@ import type { Review } from '../../../lessons/format/calls.ts';
 import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { textOfDoubt } from '../../../lessons/homework/homework-text.ts';
-import { openBackgroundEngine } from './background.ts';
+import { openBackgroundEngine } from '../../session/background-engine.ts';
 import { TEXT } from './text.ts';
 
 export interface Objection {

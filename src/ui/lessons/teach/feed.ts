@@ -1,5 +1,7 @@
 import type { News } from '../../../classroom/wire.ts';
 import { type LeaderPosition, SAMPLE_MS } from '../../../model/protocol/lead.ts';
+import { ClassActs } from '../../features/share/class-acts.ts';
+import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { sceneNow, type TeachersScreen } from './scene.ts';
 
@@ -15,7 +17,7 @@ function toldNow(session: Session): LeaderPosition['told'] {
 
 /** Tells what is new on this page's stage, beginning with all there is; what comes back ends that. */
 export function feedStage(session: Session, tell: (news: News<TeachersScreen>) => void): () => void {
-  let known = { branch: '', from: 0 };
+  const forClass = new ClassActs(session);
   let said = { look: '', frameWallMs: -1 };
   let times: number[] = [];
   let state: 'looking' | 'asking' | 'ended' = 'looking';
@@ -33,12 +35,15 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
     const lead = { times: times.splice(0), told };
     said = { look, frameWallMs };
     state = 'asking';
-    const acts = await session.source.query({ ask: 'acts', ...known });
+    const acts = await forClass.next().catch((error: Error) => {
+      // Nothing is sent that has not been looked through. The next sample tries again.
+      said = { look: '', frameWallMs: -1 };
+      say(session, error.message);
+    });
     if (state !== 'asking') return;
     state = 'looking';
     // An engine that has stopped has none.
-    if (acts === null) return;
-    known = { branch: acts.branch, from: acts.from + acts.inputs.length };
+    if (acts === undefined) return;
     tell({ acts, lead, scene });
   };
 
@@ -46,5 +51,6 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
   return () => {
     state = 'ended';
     clearInterval(timer);
+    forClass.close();
   };
 }

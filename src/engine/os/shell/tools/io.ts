@@ -120,7 +120,9 @@ export const linkOf = (io: Io, path: string): string | undefined =>
 
 export const isDirectory = (io: Io, path: string): boolean => io.world.list(io.path(path)) !== undefined;
 export const exists = (io: Io, path: string): boolean =>
-  path !== '' && (isDirectory(io, path) || contentOf(io.world, io.path(path)) !== undefined);
+  path !== '' && (isDirectory(io, path) || isFile(io.world, io.path(path)));
+const isFile = (world: ShellWorld, path: string): boolean =>
+  (path.startsWith('/dev/') ? contentOf(world, path) : world.peekFile(path)) !== undefined;
 
 /** How the image's tools begin a complaint. */
 export const cannot = (io: Io, verb: string, path: string): string =>

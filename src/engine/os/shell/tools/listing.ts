@@ -14,7 +14,7 @@ const BLOCK = 4096;
 export const modeOf = (io: Io, path: string): number => io.world.stat(io.path(path)).mode;
 
 const bytesOf = (io: Io, path: string): number =>
-  isDirectory(io, path) ? BLOCK : sizeOf(io.world.readFile(io.path(path)) ?? '');
+  isDirectory(io, path) ? BLOCK : sizeOf(io.world.peekFile(io.path(path)) ?? '');
 const spaceOf = (io: Io, paths: readonly string[]): number =>
   paths.reduce((sum, path) => sum + (linkOf(io, path) ? 0 : Math.ceil(bytesOf(io, path) / BLOCK) * BLOCK), 0);
 

@@ -175,7 +175,8 @@ export const FUNCTIONS: Readonly<Record<string, (node: Node, a: Node, b: Node) =
     ),
   'sub/2': substituted,
   'tag/0': ({ type }) => scalar(`!!${type}`),
-  'test/1': (node, pattern) => plain(node.type !== 'null' && regex(text(pattern), 'perl', false).all(text(node)).length > 0),
+  'test/1': (node, pattern) =>
+    plain(node.type !== 'null' && regex(text(pattern), 'perl', false).all(text(node)).length > 0),
   'to_entries/0': (node) =>
     seq(keysOf(node).map((key, i) => map([scalar('key'), scalar('value')], [key, node.items[i] as Node]))),
   'to_json/0': asJson,

@@ -40,11 +40,22 @@ export default function EmbedDialog() {
   );
 }
 
-function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
+function Cut({ offer: { story: all, parts, upTo } }: { readonly offer: Offer }) {
   const [first, setFirst] = useState(0);
   const [wantedLast, setLast] = useState(parts.length - 1);
   const [picture, setPicture] = useState<Still>();
   const last = Math.max(first, wantedLast);
+  const [cut, setCut] = useState<{ readonly last: number; readonly story: Story | Error }>();
+  const isWhole = upTo === undefined || last === parts.length - 1;
+  useEffect(() => {
+    let isWanted = true;
+    const take = (story: Story | Error): void => void (isWanted && setCut({ last, story }));
+    if (!isWhole) void upTo(last).then(take, take);
+    return () => {
+      isWanted = false;
+    };
+  }, [isWhole, upTo, last]);
+  const whole = isWhole ? all : cut?.last === last ? cut.story : undefined;
   const names = parts.map(({ name }) => name);
   const view = useView((state) => state.address);
   const layers = useView((state) => state.choices.layers);
@@ -59,18 +70,20 @@ function Cut({ offer: { story: whole, parts } }: { readonly offer: Offer }) {
     ...(lang !== 'en' && { lang }),
     ...whole,
   } as Story;
+  const isReady = whole !== undefined && !(whole instanceof Error);
   const address = embedAddress(HOME, story);
   return (
     <>
       <Choice label={TEXT.from} names={names} value={first} onChange={setFirst} />
       <Choice label={TEXT.to} names={names} value={last} onChange={setLast} />
-      <Preview key={address} address={address} onPicture={setPicture} />
-      <Snippets story={story} picture={picture} />
+      {whole instanceof Error && <p role="alert">{TEXT.noEmbed(whole.message)}</p>}
+      {isReady && <Preview key={address} address={address} onPicture={setPicture} />}
+      <Snippets story={isReady ? story : undefined} picture={picture} />
     </>
   );
 }
 
-function Snippets({ story, picture }: { readonly story: Story; readonly picture: Still | undefined }) {
+function Snippets({ story, picture }: { readonly story: Story | undefined; readonly picture: Still | undefined }) {
   const [site, setSite] = useState(0);
   const [ownTitle, setTitle] = useState<string>();
   const [payload, setPayload] = useState<string>();
@@ -79,11 +92,13 @@ function Snippets({ story, picture }: { readonly story: Story; readonly picture:
     if (picture === undefined) setPayload(undefined);
     else void toPayload(JSON.stringify({ ...picture, title }), 'picture').then(setPayload);
   }, [picture, title]);
-  const pieces = Object.values(RECIPES)[site]?.(HOME, {
-    ...(title && { label: title }),
-    ...story,
-    ...(payload && { picture: payload }),
-  });
+  const pieces =
+    story &&
+    Object.values(RECIPES)[site]?.(HOME, {
+      ...(title && { label: title }),
+      ...story,
+      ...(payload && { picture: payload }),
+    });
   return (
     <>
       <Choice label={TEXT.site} names={Object.keys(RECIPES)} value={site} onChange={setSite} />

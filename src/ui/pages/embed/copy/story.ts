@@ -1,11 +1,12 @@
+import type { Run } from '../../../../model/runs/run.ts';
 import { toPayload } from '../../../../runs/file/payload.ts';
 import { runToPayload } from '../../../../runs/file/run-file.ts';
 import { say } from '../../../../words/index.ts';
-import { takeMoment } from '../../../features/runs/moment.ts';
+import { runToShare, shareableOf } from '../../../features/share/run-to-share.ts';
 import { clockText } from '../../../kit/time.ts';
 import { lessonStore, linkedNameOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
-import { mayShare } from '../../../session/sharing.ts';
+import { SHARE } from '../../../session/sharing.ts';
 import { TEXT } from '../text.ts';
 import type { Story } from './recipes.ts';
 
@@ -15,6 +16,8 @@ export interface Offer {
   readonly story: Story;
   /** `to` is absent where the part goes to the end. */
   readonly parts: readonly { readonly name: string; readonly from: string; readonly to?: string }[];
+  /** The story without what comes after that part, where it would give that away. */
+  readonly upTo?: (last: number) => Promise<Story>;
 }
 
 /** The lesson that the reader has opened, and the run, once something was done in it. */
@@ -23,19 +26,32 @@ export async function offers(session: Session): Promise<readonly Offer[]> {
 }
 
 async function ofRun(session: Session): Promise<Offer | undefined> {
-  const { sight: _, ...run } = await takeMoment(session, true);
-  const times = [...new Set(run.inputs.map(({ at }) => at))];
-  if (times.length === 0 || !mayShare(run)) return undefined;
+  // A lesson can be embedded even if its run stays private.
+  const run = await runToShare(session).catch((error: Error) => {
+    if (![SHARE.cancelled, SHARE.keptPrivate].includes(error.message)) throw error;
+  });
+  const times = [...new Set(run?.inputs.map(({ at }) => at))];
+  if (run === undefined || times.length === 0) return undefined;
   const parts = times.map((at, i) => {
     const next = times[i + 1];
-    const mark = session.mirror.record.marks.find((one) => one.at >= at && one.at < (next ?? Number.POSITIVE_INFINITY));
+    // An action that was undone may have left a mark at the same time, before this one.
+    const mark = session.mirror.record.marks.findLast((one) => one.at === at);
     return {
       name: `${clockText(at).slice(0, -4)} ${mark === undefined ? '' : say(mark.fact)}`,
       from: `${Math.ceil(at) / 1000}`,
       to: next === undefined ? undefined : `${Math.floor(next) / 1000}`,
     };
   });
-  return { name: TEXT.thisRun, story: { run: await runToPayload({ ...run, shown: undefined }) }, parts };
+  const upTo = async (last: number): Promise<Story> => ({
+    run: await runToPayload(await before(session, run, times[last + 1])),
+  });
+  return { name: TEXT.thisRun, story: await upTo(parts.length - 1), parts, upTo };
+}
+
+/** The user has chosen what becomes of the Secrets already. Files that only later commands read stay behind too. */
+async function before(session: Session, run: Run, time: number | undefined): Promise<Run> {
+  if (time === undefined) return run;
+  return (await shareableOf(session, { ...run, shown: time })).withSecrets;
 }
 
 async function ofLesson(session: Session): Promise<Offer | undefined> {

@@ -1,4 +1,5 @@
 import { lazy } from 'react';
+import { ShareQuestion } from '../../../features/share/ShareQuestion.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
@@ -25,8 +26,17 @@ const ExportDialog = lazy(() => import('../export/ExportDialog.tsx'));
 const SetDialog = lazy(() => import('../../../lessons/homework/SetDialog.tsx'));
 const MarkDialog = lazy(() => import('../../../lessons/homework/MarkDialog.tsx'));
 
-/** At most one dialog is open; which one is in `view.dialog`. */
 export function Dialogs() {
+  return (
+    <>
+      <Chosen />
+      <ShareQuestion />
+    </>
+  );
+}
+
+/** At most one of these is open; which one is in `view.dialog`. */
+function Chosen() {
   const { view } = useSession();
   const dialog = useView((state) => state.dialog);
   if (dialog === null) return null;

@@ -1,9 +1,9 @@
-import { openBackgroundEngine } from '../../../lessons/player/background.ts';
 import { detourStore } from '../../../lessons/player/detour-store.ts';
 import { reopenDraft } from '../../../lessons/player/draft.ts';
 import { leadInOf, textOfDetour } from '../../../lessons/player/of-run.ts';
 import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { TEXT as LESSON } from '../../../lessons/player/text.ts';
+import { openBackgroundEngine } from '../../../session/background-engine.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { TEXT } from './text.ts';

@@ -9,7 +9,7 @@ import { absolutePath, type Desk, type Ending, isNested, suitsNestedShell, Typis
 import { LAPTOP_HOME } from '../../../../model/laptop.ts';
 import type { TerminalView } from '../../../../model/protocol/terminal.ts';
 import { allOf } from '../../../../words/lists.ts';
-import { nodeBehindLocalhost } from '../../../features/browser/browse.ts';
+import { nodeBehindLocalhost } from '../../../features/browser/request.ts';
 import { lastCommandAt, lookAt } from '../../../features/terminal/run.ts';
 import { act, showTerminal, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';

@@ -5,7 +5,8 @@ import { createWorkerSource } from '../../../../client/client.ts';
 import { hasPlaceholder } from '../../../../labs/placeholders.ts';
 import { blanksToAsk } from '../../../../labs/reader-values.ts';
 import { readSavedLab } from '../../../../labs/saved-lab.ts';
-import { browse, ingressOf } from '../../../features/browser/browse.ts';
+import { addressOfHost } from '../../../../model/network/browser-addresses.ts';
+import { storeOf } from '../../../../model/objects/object-store.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { openTerminal } from '../../../features/terminal/type-ahead.ts';
 import { draftsOf } from '../../../features/terminal/typed.ts';
@@ -15,6 +16,7 @@ import { Page } from '../../../kit/failures/Page.tsx';
 import { whenErased } from '../../../kit/storage/erased.ts';
 import { type Kept, WorkStorage } from '../../../kit/storage/work-storage.ts';
 import { stagingAt } from '../../../lessons/guide/in-frame.ts';
+import { openInBrowser } from '../../../session/browser.ts';
 import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { showTool } from '../../../session/dock.ts';
@@ -206,11 +208,8 @@ function panelOf(session: Session, site: LabSite): LabPanel {
       void editExcerpt(session, id, excerpt).then(() => site.show(lab.getState().states));
     },
     saveAs: (id, text) => lab.setState({ naming: { id, text } }),
-    browse(address) {
-      showTool(session, 'browser');
-      void browse(session, address);
-    },
-    serves: (host) => ingressOf(session, host) !== undefined,
+    browse: (address) => openInBrowser(session, address),
+    serves: (host) => addressOfHost(storeOf(session.mirror), host) !== undefined,
     turnPage: () => turnPage(session, site.page()),
     followTheme: () => followTheme(site),
     see: followSight(session),

@@ -1,6 +1,6 @@
-import { createWorkerSource } from '../../../client/client.ts';
-import type { Call } from '../../../model/channel/calls.ts';
-import { callsTo } from '../../../replay/stepper.ts';
+import { createWorkerSource } from '../../client/client.ts';
+import type { Call } from '../../model/channel/calls.ts';
+import { callsTo } from '../../replay/stepper.ts';
 import { TEXT } from './text.ts';
 
 /** An engine of its own for work that takes long, so that the page's cluster keeps running. */

@@ -1,0 +1,87 @@
+import { type ReactNode, useState } from 'react';
+import { type Changes, needsChoice } from '../../../model/runs/sharing.ts';
+import { listed } from '../../../words/lists.ts';
+import { translatedOutput, translatedSubject } from '../../../words/output.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import form from '../../kit/Form.module.css';
+import { nameOf, SECRETS as TEXT } from '../../session/private-values.ts';
+import type { ShareQuestion } from '../../session/sharing.ts';
+import styles from './SecretsDialog.module.css';
+
+const MOST_CHANGES = 5;
+
+/** Names the Secrets and logins of a run that is about to leave the page, and offers to include their values. */
+export default function SecretsDialog({ about, isForClass, answer }: ShareQuestion): ReactNode {
+  const [isIncluded, setIncluded] = useState(false);
+  const { replaced, others, inArchives, changes } = about;
+  const title = needsChoice(about) ? TEXT.title : TEXT.titleOfChanges;
+  return (
+    <Dialog title={title} closeLabel={TEXT.close} className={styles.dialog} onClose={() => answer(undefined)}>
+      <form
+        className={form.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          answer(isIncluded ? 'included' : 'stand-ins');
+        }}
+      >
+        {replaced.length > 0 && (
+          <section>
+            <p>{isIncluded ? TEXT.included : TEXT.replaced}</p>
+            <ul className={styles.names}>
+              {replaced.map(nameOf).map((name) => (
+                <li key={name}>{name}</li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {inArchives.length > 0 && <p className={styles.warning}>{TEXT.inArchives(listed(inArchives))}</p>}
+        {!isIncluded && others.length > 0 && <Lines heading={TEXT.others} lines={others} />}
+        {!isIncluded && changes !== undefined && <Changed changes={changes} />}
+        {isForClass && <p className={form.note}>{TEXT.forClass}</p>}
+        {replaced.length > 0 && (
+          <label className={form.check}>
+            <input type="checkbox" checked={isIncluded} onChange={({ target }) => setIncluded(target.checked)} />
+            {TEXT.include}
+          </label>
+        )}
+        <div className={form.buttons}>
+          {!isForClass && <Button onClick={() => answer(undefined)}>{TEXT.cancel}</Button>}
+          <Button look={isIncluded ? 'danger' : 'primary'} type="submit">
+            {replaced.length === 0 ? TEXT.share : isIncluded ? TEXT.shareIncluded : TEXT.shareStandIns}
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function Changed({ changes }: { readonly changes: Changes }): ReactNode {
+  const { differences = [], missed = [], served, isUnchecked } = changes;
+  if (isUnchecked) return <p className={styles.warning}>{TEXT.unchecked}</p>;
+  const lines = [
+    ...(served ? [TEXT.served(Math.round(100 * served.was), Math.round(100 * served.is))] : []),
+    ...differences.map(({ of, was = '0', is = '0' }) => TEXT.difference(translatedSubject(of), was, is)),
+    ...missed.map(({ act, why }) => `${translatedSubject(act)}: ${translatedOutput(why)}`),
+  ];
+  return <Lines heading={TEXT.differs} lines={[...new Set(lines)].slice(0, MOST_CHANGES)} isWarning />;
+}
+
+interface LinesProps {
+  readonly heading: string;
+  readonly lines: readonly string[];
+  readonly isWarning?: boolean;
+}
+
+function Lines({ heading, lines, isWarning }: LinesProps): ReactNode {
+  return (
+    <section>
+      <p className={isWarning ? styles.warning : undefined}>{heading}</p>
+      <ul className={styles.lines}>
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
