@@ -158,8 +158,8 @@ export function MenuButton({ label, items, children, className, align = 'start',
   const root = useRef<HTMLDivElement>(null);
   const popup = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (isOpen) keepInside(popup.current);
-  }, [isOpen]);
+    if (isOpen) keepInside(popup.current, up === true);
+  }, [isOpen, up]);
   useOutside(root, isOpen, () => setOpen(false));
   return (
     <div className={styles.root} ref={root}>
@@ -196,13 +196,15 @@ export function MenuButton({ label, items, children, className, align = 'start',
 }
 
 const MARGIN_PX = 8;
+/** With a margin. It lies over whatever reaches it. */
+const TOP_BAR_PX = 68;
 
 /** Moves what would stick out of the window to the side until it does not. */
-function keepInside(popup: HTMLElement | null): void {
+function keepInside(popup: HTMLElement | null, isUp: boolean): void {
   if (popup === null) return;
   const { left, right, top, bottom } = popup.getBoundingClientRect();
   // Above the dock, a menu that opens upwards has less than the window's height.
-  if (top < MARGIN_PX) popup.style.setProperty('--menu-room', `${bottom - MARGIN_PX}px`);
+  if (isUp && top < TOP_BAR_PX) popup.style.setProperty('--menu-room', `${bottom - TOP_BAR_PX}px`);
   const over = Math.max(0, right + MARGIN_PX - document.documentElement.clientWidth);
   const by = Math.max(MARGIN_PX - left, -over);
   if (by !== 0) popup.style.transform = `translateX(${by}px)`;
