@@ -39,8 +39,8 @@ export interface ShareRequest {
 
 export interface SharingCalls {
   shareable(request: ShareRequest): Shareable;
-  /** The Secrets and logins in some runs, and in texts that are kept beside them. */
-  privateIn(what: { readonly runs: readonly Run[]; readonly texts: readonly string[] }): readonly Private[];
+  /** The Secrets and logins in all branches of a run, and in texts that are kept beside it. */
+  privateIn(what: { readonly run: Run; readonly texts: readonly string[] }): readonly Private[];
 }
 
 /** Only these acts bring text of the user's that could be private. */

@@ -8,5 +8,5 @@ const known: Observation[] = [];
 
 export default (): SharingCalls => ({
   shareable: (request) => shareable(request, known),
-  privateIn: ({ runs, texts }) => privateIn(runs, texts),
+  privateIn: ({ run, texts }) => privateIn(run, texts),
 });

@@ -155,5 +155,5 @@ it("a saved file's Secrets are also those of its drafts and unread files", () =>
     (name) => `kind: Secret\nmetadata: { name: ${name} }\nstringData:\n  a: b1\n`,
   );
   const run = played([{ act: 'copyFiles', terminal: '1', files: { a: `${file}` } }]).save();
-  expect(privateIn([run], [`${draft}`]).map(({ name }) => name)).toEqual(['draft', 'file']);
+  expect(privateIn(run, [`${draft}`]).map(({ name }) => name)).toEqual(['draft', 'file']);
 });

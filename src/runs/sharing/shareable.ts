@@ -56,8 +56,9 @@ export function shareable({ run: given, published, isLive }: ShareRequest, known
   return { ...found, run: after.run, withSecrets: before.run, changes: changesOf(before, after) };
 }
 
-/** The Secrets and logins in runs and texts, whether or not anything has read them. */
-export function privateIn(runs: readonly Run[], texts: readonly string[]): Private[] {
+/** The Secrets and logins in a run's branches and in texts, whether or not anything has read them. */
+export function privateIn(saved: Run, texts: readonly string[]): Private[] {
+  const runs = branchesOf(saved);
   const written = [
     ...writtenIn(texts.flatMap(looseTexts)),
     ...runs.flatMap(({ inputs }) => writtenIn(textsOf(inputs), inputs)),
@@ -70,16 +71,26 @@ export function privateIn(runs: readonly Run[], texts: readonly string[]): Priva
   return [...new Map(all.map((one) => [`${one.is} ${one.name}`, one])).values()];
 }
 
+function branchesOf(run: Run): Run[] {
+  const byId = new Map([[run.branches?.shown.id, run]]);
+  for (const { id, shares, inputs, until } of run.branches?.others ?? []) {
+    const shared = shares ? (byId.get(shares.branch)?.inputs.slice(0, shares.inputs) ?? []) : [];
+    byId.set(id, { ...run, inputs: [...shared, ...inputs], until });
+  }
+  return [...byId.values()];
+}
+
 /** A branch is named after a command, which may hold a password, so its name stays behind too. */
 function listedFieldsOf({ options, inputs, until, digest, ending, choices }: Run): Run {
   return {
     ...emptyRunOf(options),
-    inputs: inputs.map(({ at, after, input, refused, failed }) => ({
+    inputs: inputs.map(({ at, after, input, refused, failed, joins }) => ({
       at,
       after,
       input,
       ...(refused && { refused }),
       ...(failed && { failed }),
+      ...(joins && { joins }),
     })),
     until,
     ...(digest && { digest }),

@@ -16,16 +16,16 @@ const MOST_NAMED = 3;
 export const nameOf = ({ is, name }: Private): string =>
   is === 'secret' ? `Secret ${name}`.trim() : SECRETS.login(name);
 
-/** Says so if a file that was just saved, with these runs and drafts, holds Secrets or logins. */
+/** Says so if a file that was just saved, with this run and these drafts, holds Secrets or logins. */
 export async function saySecretsInFile(
   session: Session,
-  runs: readonly Run[],
+  run: Run,
   texts: readonly string[],
 ): Promise<void> {
-  if (!runs.some(hasOwnText) && texts.length === 0) return;
+  if (!hasOwnText(run) && run.branches === undefined && texts.length === 0) return;
   const engine = openBackgroundEngine();
   try {
-    const names = (await engine.call('sharing', 'privateIn', { runs, texts })).map(nameOf);
+    const names = (await engine.call('sharing', 'privateIn', { run, texts })).map(nameOf);
     const more = names.length > MOST_NAMED ? [SECRETS.more(names.length - MOST_NAMED)] : [];
     if (names.length > 0) say(session, SECRETS.inFile(listed([...names.slice(0, MOST_NAMED), ...more])));
   } catch {

@@ -20,12 +20,14 @@ async function currentRun(session: Session): Promise<Moment> {
 /** Hands the run to the browser as a file. */
 export async function saveRun(session: Session): Promise<void> {
   const run = await currentRun(session);
-  await downloadRun(run);
+  await downloadRun(session, run);
 }
 
-export async function downloadRun(run: Moment): Promise<void> {
+export async function downloadRun(session: Session, run: Moment): Promise<void> {
   saveFile(`orrery-${run.name.replaceAll(/[^\w.-]+/g, '-')}.json`, await textOfRun(run));
-  await (await import('../../session/private-values.ts')).saySecretsInFile(session, [run], []);
+  const { tabs = [], closed = [] } = run.drafts ?? {};
+  const drafts = [...tabs, ...closed].map(({ text }) => text);
+  void import('../../session/private-values.ts').then(({ saySecretsInFile }) => saySecretsInFile(session, run, drafts));
 }
 
 /** Lets the reader choose a saved run, and replays it. */
