@@ -225,7 +225,7 @@ test.describe('what 2b3f78eb has saved', () => {
   test('a link opens its run whole', async ({ page, baseURL }) => {
     await page.goto(sampleAt(baseURL!, '2b3f78eb/free-play.link.txt').trim());
     await expect(page.getByText(like('app.loaded'))).toBeAttached(SLOW);
-    await expect(page.getByText(say('app.removed.ignoredCalls'))).toHaveCount(0);
+    await expect(page.getByText(say('old-runs.removed.ignoredCalls'))).toHaveCount(0);
     await expect(object(page, 'Pod', 'app-db-0').first()).toBeVisible();
   });
 
@@ -233,7 +233,7 @@ test.describe('what 2b3f78eb has saved', () => {
     const run = JSON.parse(sample('2b3f78eb/free-play.json'));
     const payload = await toPayload(JSON.stringify({ ...run, options: { ...run.options, lenient: true } }), 'run');
     await page.goto(`${baseURL}#run=${payload}`);
-    await expect(page.getByText(say('app.removed.lenient'))).toBeVisible(SLOW);
+    await expect(page.getByText(say('old-runs.removed.lenient'))).toBeVisible(SLOW);
   });
 
   test('a built figure in German plays to its end beside its released film', async ({ page }) => {

@@ -7,6 +7,7 @@ import { homeworkOf } from '../homework/homework.ts';
 import { lessonOf } from '../homework/test-example.ts';
 import { readHomework } from '../read/read-homework.ts';
 import { clusterOf } from './cluster.ts';
+import type { Homework } from './homework.ts';
 import type { Lesson } from './lesson.ts';
 
 const lessonWith = (cluster = ''): Lesson =>
@@ -14,7 +15,7 @@ const lessonWith = (cluster = ''): Lesson =>
 lesson: 2
 title: Images
 cluster: { workers: 1${cluster} }
-vary: { app: [till, menu] }
+vary: { app: [till, menu], count: [2, 3] }
 files:
   values.yaml: 'image: { repository: cafe/chart, tag: "4.0" }'
 stops:
@@ -24,7 +25,7 @@ stops:
       - kubectl run b --image=ghcr.io/cafe/$app:2.0
       - kubectl run c --image=cafe/web:does-not-exist
     tasks:
-      - text: Run the newest version.
+      - text: Run $count pods of the newest version.
         until: { objects: Pod/d }
         solution: [kubectl run d --image=cafe/secret:3.0]
 `);
@@ -53,7 +54,7 @@ it('a lesson has the images that Orrery knows or that it names, but not one that
 it('homework has the same images, and does not give away those of a solution', () => {
   const text = JSON.stringify(homeworkOf(lessonWith()));
   expect(text).not.toContain('cafe/secret');
-  expect(pulledIn(readHomework(text).lesson, [...NAMED, ...MISTYPED])).toEqual(NAMED);
+  expect(pulledIn((readHomework(text) as Homework).lesson, [...NAMED, ...MISTYPED])).toEqual(NAMED);
 });
 
 it.each([

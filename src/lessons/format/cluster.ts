@@ -45,10 +45,17 @@ function imagesIn({ stops, files, vary = {} }: Lesson): string[] {
     });
 }
 
+/** A word with many variables has too many combinations to try. */
+const MOST_VARIANTS = 500;
+
 /** The word with each combination of values for the variables in it. */
 function variantsOf(word: string, variables: readonly Names[]): string[] {
-  const [, name] = [...word.matchAll(/\$\{?(\w+)/g)].find(([, one = '']) => variables.some((row) => one in row)) ?? [];
-  if (name === undefined) return [word];
-  const others = variables.filter((row) => !(name in row));
-  return variables.filter((row) => name in row).flatMap((row) => variantsOf(filled(word, row), others));
+  let variants = [word];
+  for (const [, name = ''] of word.matchAll(/\$\{?(\w+)/g)) {
+    const rows = variables.filter((row) => name in row);
+    if (rows.length === 0) continue;
+    const all = variants.flatMap((one) => rows.map((row) => String(filled(one, row))));
+    variants = [...new Set(all)].slice(0, MOST_VARIANTS);
+  }
+  return variants;
 }

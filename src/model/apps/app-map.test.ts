@@ -257,9 +257,9 @@ it.each<[Options, number]>([
 
 it('a variable that seldom names another app gives a call, but never replaces a plainer one', () => {
   const callsWith = (env: Record<string, string>): unknown[] =>
-    mapOf(app('web', { env }), app('api')).calls.map(({ source }) => source.text);
-  expect(callsWith({ IMAGE_URL: 'http://api' })).toEqual(['IMAGE_URL=http://api']);
-  expect(callsWith({ IMAGE_URL: 'http://api', API_URL: 'http://api' })).toEqual(['API_URL=http://api']);
+    mapOf(app('web', { env }), app('api')).calls.map(({ source }) => source.text.split('=')[0]);
+  expect(callsWith({ IMAGE_URL: 'http://api' })).toEqual(['IMAGE_URL']);
+  expect(callsWith({ IMAGE_URL: 'http://api', API_URL: 'http://api' })).toEqual(['API_URL']);
 });
 
 it('a database that is given all of the app’s variables calls nothing', () => {

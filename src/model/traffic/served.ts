@@ -7,7 +7,7 @@ import { percentNow } from './tallies.ts';
 
 /** So many of the latest requests are looked at. */
 export const MOST_JUDGED = 30;
-/** So many of them are drawn, and searched for error pages. */
+/** So many of them are drawn, and decide the share after an error page. */
 export const LATEST = 12;
 
 /** So many failures in a row are rarely chance. */
@@ -63,7 +63,7 @@ export function servedOf(
   };
 }
 
-/** The tallies' share lags behind an outage and its end, and counts a 404 as an answer. The latest requests correct it. */
+/** The tallies' share lags behind an outage and its end. The latest requests correct it. */
 function percentServed(past: readonly JudgedRequest[], counted: number, backends: Backends): number {
   if (past.at(-1)?.failure?.because === 'no-address' || hasNoPodLeft(past, backends)) return 0;
   // The second in which a fault begins also has the answers from before it.
@@ -74,7 +74,8 @@ function percentServed(past: readonly JudgedRequest[], counted: number, backends
   if (hasRecovered(past, backends)) return 100;
   if (past.length > 2 && past.slice(-3).every(foundNoPod)) return 0;
   const latest = past.slice(-LATEST);
-  const hasErrorPage = latest.some((one) => one.end === 'answered' && !isGood(one));
+  // Error pages end with a new route or file, which no pod's state shows.
+  const hasErrorPage = past.some((one) => one.end === 'answered' && !isGood(one));
   return hasErrorPage || (counted === 0 && sparesSomePod(latest, backends)) ? percentGood(latest) : counted;
 }
 

@@ -10,6 +10,7 @@ import { Notice } from '../../../kit/Notice.tsx';
 import { NoticeArea } from '../../../kit/NoticeArea.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
+import { removalsIn } from '../../../session/old-runs.ts';
 import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
 import styles from './Notices.module.css';
 import { TEXT } from './text.ts';
@@ -152,8 +153,8 @@ export function EndsDifferently() {
         {differences !== undefined && <p>{TEXT.loadedDiffers(name, differences)}</p>}
         {missed !== undefined && <p>{TEXT.loadedWithout(name, missed)}</p>}
         {failing !== undefined && <p>{TEXT.loadedFailing(name, failing)}</p>}
-        {removed?.map((one) => (
-          <p key={one}>{TEXT.removed[one]}</p>
+        {removalsIn({ removed }).map((note) => (
+          <p key={note}>{note}</p>
         ))}
       </Notice>
     </div>

@@ -3,6 +3,7 @@ import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import { translatedOutput, translatedSubject } from '../../../../words/output.ts';
 import { withoutStop } from '../../../../words/writing.ts';
+import { differencesIn } from '../../../session/old-runs.ts';
 
 const MESSAGES = catalogue('app', english);
 
@@ -20,10 +21,7 @@ const listOf = (all: readonly Missed[]): string =>
 export const TEXT = {
   ...MESSAGES,
   loadedDiffers: (name: string, differences: NonNullable<LoadReport['differences']>) =>
-    MESSAGES.loadedDiffers(
-      name,
-      firstOf(differences.map(({ of, was = '0', is = '0' }) => MESSAGES.difference(of, was, is))),
-    ),
+    MESSAGES.loadedDiffers(name, firstOf(differencesIn({ differences }))),
   loadedWithout: (name: string, missed: readonly Missed[]) => MESSAGES.loadedWithout(name, listOf(missed)),
   loadedFailing: (name: string, failing: readonly Missed[]) => MESSAGES.loadedFailing(name, listOf(failing)),
   refused(act: string, why: string): string {

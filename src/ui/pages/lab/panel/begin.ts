@@ -1,4 +1,5 @@
 /** Gives a session the reader's cluster: the one that they had, or a new one by the author's settings. */
+
 import type { SavedLab } from '../../../../labs/saved-lab.ts';
 import {
   filesOf,
@@ -10,6 +11,7 @@ import {
   setUpFor,
 } from '../../../../labs/settings.ts';
 import { HIDDEN_TERMINAL } from '../../../../model/laptop.ts';
+import type { LoadReport } from '../../../../model/runs/run.ts';
 import type { ClusterOptions } from '../../../../model/state/options.ts';
 import { showTerminal } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
@@ -19,6 +21,7 @@ import { labStaging } from '../../../lessons/guide/in-frame.ts';
 import { markOwnFrom } from '../../../session/authorship.ts';
 import { createCluster } from '../../../session/cluster.ts';
 import { loadRun } from '../../../session/load-run.ts';
+import { differencesIn, removalsIn } from '../../../session/old-runs.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
 import { enqueue, enterDirectory, finishLater, recallable, SET_UP } from './jobs.ts';
@@ -68,6 +71,20 @@ export async function beginLab(session: Session, settings: LabSettings, address:
   enterDirectory(session);
 }
 
+/** How a lab that another version of Orrery has saved ends now. */
+function noticesOf(report: LoadReport): string[] {
+  const { differsAt, missed = [] } = report;
+  const failing = differsAt === undefined ? [] : missed.map(({ act, why }) => `${act}: ${why}`);
+  const differences = differencesIn(report);
+  const lines = [
+    ...(failing.length > 0 ? [TEXT.endsOtherwise(failing.length), ...failing] : []),
+    ...(failing.length === 0 && differences.length > 0 ? [TEXT.endsDifferently] : []),
+    ...differences,
+    ...removalsIn(report),
+  ];
+  return lines.length === 0 ? [] : [lines.join('\n')];
+}
+
 /** Rejects with a sentence if the run cannot be replayed. Without a resume point, another build may have saved it. */
 export async function resumeLab(session: Session, lab: SavedLab, resumePoint: string | undefined): Promise<void> {
   guideMap(session, lab.run.options);
@@ -76,9 +93,7 @@ export async function resumeLab(session: Session, lab: SavedLab, resumePoint: st
   markOwnFrom(session, 0);
   session.source.speed(1);
   session.source.play();
-  const { differsAt, missed = [] } = session.past.getState().loaded ?? {};
-  const failing = differsAt === undefined ? [] : missed.map(({ act, why }) => `${act}: ${why}`);
-  const notices = failing.length === 0 ? [] : [[TEXT.endsOtherwise(failing.length), ...failing].join('\n')];
+  const notices = noticesOf(session.past.getState().loaded ?? {});
   const { running = {} } = lab;
   const states = Object.fromEntries(lab.done.map((id) => [id, Object.hasOwn(running, id) ? 'open' : 'done'] as const));
   labStore(session).setState((now) => ({
