@@ -1,9 +1,13 @@
 /** What a page asks of the service worker. `language` is the page's. */
 export type OfflineRequest =
   /** The addresses of files that the page has loaded, perhaps before the service worker was there. */
-  | { readonly keep: 'used'; readonly language: string; readonly addresses: readonly string[] }
-  /** What to say of a page that is not in the copy. */
-  | { readonly keep: 'words'; readonly words: NotKeptWords }
+  | {
+      readonly keep: 'used';
+      readonly language: string;
+      readonly addresses: readonly string[];
+      /** What to say of a page that is not in the copy. */
+      readonly words?: NotKeptWords;
+    }
   /** The answers go to the message's port: `working` at once, and later one of the others. */
   | { readonly keep: 'whole'; readonly language: string };
 

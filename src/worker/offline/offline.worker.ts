@@ -62,8 +62,8 @@ async function serve(request: OfflineRequest, port: MessagePort | undefined): Pr
   say('working');
   try {
     await begun;
-    if (request.keep === 'words') await copies.keepWords(request.words);
-    else if (request.keep === 'used') await copies.keepUsed(request.addresses.map(fileAt), request.language);
+    if (request.keep === 'used' && request.words) await copies.keepWords(request.words);
+    if (request.keep === 'used') await copies.keepUsed(request.addresses.map(fileAt), request.language);
     else say((await copies.makeWhole([request.language])) ? 'ready' : 'already');
   } catch {
     say('failed');

@@ -35,10 +35,10 @@ export function ask(
 }
 
 function reportLoads(registration: ServiceWorkerRegistration): void {
-  const report = (addresses: readonly string[]): void =>
-    ask(registration, { keep: 'used', language: PAGE_TRANSLATION.code, addresses });
   const { title, text, retry, home } = catalogue('offline', english).notKept;
-  ask(registration, { keep: 'words', words: { title, text, retry, home, tag: document.documentElement.lang } });
+  const words = { title, text, retry, home, tag: document.documentElement.lang };
+  const report = (addresses: readonly string[]): void =>
+    ask(registration, { keep: 'used', language: PAGE_TRANSLATION.code, addresses, words });
   watchLoads(report);
   const engines = new BroadcastChannel(LOADED_CHANNEL);
   engines.onmessage = ({ data }) => Array.isArray(data) && report(data);

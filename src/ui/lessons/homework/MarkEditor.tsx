@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { textOfFailure } from '../../../lessons/homework/attempt-text.ts';
 import { causesOf, lineOf, reasonBeyond } from '../../../lessons/homework/check-lines.ts';
 import {
   answerOf,
@@ -125,6 +126,7 @@ function Evidence({ lesson, row, index }: MarkProps) {
   const { feedback, checks: words } = HOMEWORK;
   const task = tasks?.[item.mark];
   const checks = row.grade?.checks[index];
+  const failure = checks?.find((check) => check.failure)?.failure;
   const typed = typedAt(row.work, item.stop);
   const isSeen = item.stop < (row.work?.stops.length ?? 0);
   const text = item.kind === 'question' ? (question?.ask ?? intro) : (goal ?? task)?.text;
@@ -145,9 +147,11 @@ function Evidence({ lesson, row, index }: MarkProps) {
         </p>
       ) : (
         <>
+          {failure && <p data-problem="true">✗ {textOfFailure(failure)}</p>}
           <ul>
             {checks
-              ?.map(lineOf)
+              ?.filter((check) => check.failure === undefined)
+              .map(lineOf)
               .sort((a, b) => Number(a.isMet) - Number(b.isMet))
               .map(({ isMet, subject, expected, found }, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes.
