@@ -63,7 +63,8 @@ export function toggleDock(session: Session): void {
 
 /** Gives the map back the room that a maximised pane has taken. */
 export function restoreDock(session: Session): void {
-  if (session.view.getState().dock.maximised) arrange(session, (dock) => ({ ...dock, maximised: undefined }));
+  const { dock } = session.view.getState();
+  if (dock.maximised) arrange(session, () => ({ ...dock, maximised: undefined }));
 }
 
 export function isInSight(view: View, tool: Tool): boolean {

@@ -14,6 +14,7 @@ import { useSession } from '../../../session/context.ts';
 import { closeDock } from '../../../session/dock.ts';
 import { soleTool, type Tool } from '../../../session/dock-state.ts';
 import { useView } from '../../../session/selectors.ts';
+import { useMaximised } from '../../../session/use-maximised.ts';
 import { Diagram } from '../../../stage/Diagram.tsx';
 import styles from './Panel.module.css';
 import { Sentence } from './Sentence.tsx';
@@ -40,6 +41,8 @@ export function Bench({ actions }: BenchProps): ReactNode {
 }
 
 function Together({ actions }: BenchProps): ReactNode {
+  // The panel has no room for an editor at the side.
+  useMaximised(useView(({ dock }) => soleTool(dock) === 'editor' && dock.panes.length === 1));
   return (
     <PaneFrame start={<OpenDock />} end={actions} hasSlot={false}>
       <Workbench height="38vh" bar={<Sentence />}>

@@ -142,7 +142,7 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
     () =>
       session.view.subscribe(({ dock }, before) => {
         const { latest } = dock;
-        if (dock !== before.dock && dock.isOpen && latest !== 'terminal' && latest !== 'editor')
+        if (dock !== before.dock && dock.takesKeyboard && latest !== 'terminal' && latest !== 'editor')
           choose((now) => opened(now, latest));
       }),
     [session],
