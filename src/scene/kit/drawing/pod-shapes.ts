@@ -1,6 +1,7 @@
 /** A pod's state as a shape that is legible without colour. Drawn on a grid of 34. */
+
 import type { PodLook } from '../../../model/pods/pod-status.ts';
-import { BAD, BAD_SURFACE, FAINT, ON_APP, pale, SOFT, SURFACE } from '../colours.ts';
+import { BAD, BAD_SURFACE, deepOf, FAINT, inkOf, pale, SOFT, SURFACE } from '../colours.ts';
 import type { PodMark } from '../scene.ts';
 import type { Shape } from './shapes.ts';
 
@@ -32,13 +33,13 @@ export function podShapes({ x, y, size, colour, look, isOld, fraction, glyph }: 
   const isOver = look === 'terminating' || look === 'succeeded';
   const isComing = look === 'starting' || look === 'pulling';
   const isPale = isOld || isOver || (size < WITH_SIGN && look !== undefined && look !== 'running');
-  const ink = isWrong ? BAD : isOver ? FAINT : isEmpty || isPale ? SOFT : ON_APP;
+  const ink = isWrong ? BAD : isOver ? FAINT : isEmpty || isPale ? SOFT : deepOf(colour);
   const scale = size / 34;
   const place = { transform: `translate(${x} ${y}) scale(${scale})` };
   const box = {
     d: BOX,
     fill: isWrong ? BAD_SURFACE : isEmpty ? SURFACE : isPale ? pale(colour) : colour,
-    stroke: isComing ? SOFT : ink,
+    stroke: isComing ? SOFT : isWrong || isEmpty || isPale ? ink : inkOf(colour),
     strokeWidth: (size < 16 ? 1 : 1.4) / scale,
     strokeDasharray: isEmpty || isComing ? `${3 / scale} ${2.5 / scale}` : undefined,
   };

@@ -56,10 +56,11 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const { id, node, nodes, plate } = column;
   const isDead = nodes.every((one) => isOff(state, one));
   const hasPlug = node !== undefined && addPlug(map, node, plate);
+  const forPlug = PLUG_WIDTH + plugInset(plate);
   const names = layout.columns.flatMap((one) => one.node ?? []);
   // All plates say the same, whichever of them has lost its power.
   const keepsRoom = hasPlug || names.some((name) => sheet.offers(`plug/${name}`) || isOff(state, name));
-  const width = plate.width - INDENT - (keepsRoom ? PLUG_WIDTH + 4 : px(SPACE[2]));
+  const width = plate.width - INDENT - (keepsRoom ? forPlug + 4 : px(SPACE[2]));
   const fits = (form: (name: string) => string, kind: string): boolean =>
     names.every((name) => widthOf(`${kind} `) + widthOf(form(name), true) + 12 <= width);
   const isWhole = sheet.choice('names') === undefined && fits((name) => name, '');
@@ -81,7 +82,7 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const isLit = verdict?.colour === BRAND || (layout.side !== 'plane' && contents.roles.concerns(id));
   sheet.add(id, [isLit && box(inset(plate, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }), drawing], {
     area: plate,
-    handle: rect(0, 0, plate.width - (hasPlug ? PLUG_WIDTH : 0), plate.height),
+    handle: rect(0, 0, plate.width - (hasPlug ? forPlug : 0), plate.height),
     glides: true,
     isPinned: true,
     label: [columnLabel(state, contents, column), verdict?.words].filter(Boolean).join(', '),
@@ -110,8 +111,11 @@ export function plateShape(area: Rect, [kind, name]: readonly [string, string], 
   return [plateGround(area, isDead ? DEAD_BAR : fill), title, hasRoom && text(point(x, at.y), says, options)];
 }
 
+const plugInset = ({ width }: Rect): number => (width > 330 ? px(SPACE[1]) : 0);
+
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */
-export function addPlug({ sheet, contents, drawn }: MapSheet, machine: string, plate: Rect): boolean {
+export function addPlug({ sheet, contents, drawn }: MapSheet, machine: string, whole: Rect): boolean {
+  const plate = { ...whole, width: whole.width - plugInset(whole) };
   const isDead = isOff(sheet.state, machine);
   const works = sheet.offers(`plug/${machine}`);
   if (!sheet.state.machine(machine) || !(works || isDead)) return false;

@@ -46,14 +46,14 @@ export function withFault({ state }: Sheet, wire: Wire): Wire {
   if (kinds.length === 0 && !isDead) return wire;
   const colour = isDead || kinds.includes('partition') ? BAD : WARN;
   const { start: _start, end: _end, ...plain } = wire;
-  return { ...plain, colour, width: 2.2, isDashed: true };
+  return { ...plain, colour, width: 1.7, isDashed: true };
 }
 
 export function wireOf({ state }: Sheet, from: string, points: readonly Point[], side = from, to = 'apiserver'): Wire {
   // Whatever runs outside the control plane reaches it through its load balancer, if it has one.
   const balancer = side === 'kubectl' || side !== from ? replicasOf(state, 'load-balancer')[0] : undefined;
   const link = programAt(from) ? undefined : linkBetween(side, balancer?.address ?? to, state.addresses());
-  return { id: `${from} ${to}`, from, to, points, link, carries: 'control', colour: IDLE_WIRE, width: 2.2 };
+  return { id: `${from} ${to}`, from, to, points, link, carries: 'control', colour: IDLE_WIRE, width: 2.4 };
 }
 
 function memberWires(sheet: Sheet, { members }: PlaneLayout): Wire[] {
@@ -90,7 +90,7 @@ function nodeWires(map: MapDrawing, plane: PlaneLayout, column: PlacedColumn): W
   if (kubelet && runtime && !isOff(sheet.state, node)) {
     const points = [point(right(kubelet), centre(kubelet).y), point(runtime.x, centre(kubelet).y)];
     const [from, to] = [`kubelet@${node}`, `containerd@${node}`];
-    wires.push({ id: `${from} ${to}`, from, to, points, carries: 'control', colour: IDLE_WIRE, width: 2.2 });
+    wires.push({ id: `${from} ${to}`, from, to, points, carries: 'control', colour: IDLE_WIRE, width: 2.4 });
   }
   return wires;
 }
