@@ -88,8 +88,8 @@ it('the lesson and the figures pass the check', async () => {
   const files = names.map((name) => `${SAMPLES}17140cd0/${name}`);
   const { code, out, err } = await printedBy(() => check({ files, seeds: 1 }));
   expect(code).toBe(0);
-  // The lesson is not marked strictly, so wrong fixes pass two of its stops.
-  expect(err.match(/yaml:\d+: \w+/g)).toEqual(['yaml:25: warning', 'yaml:70: warning']);
+  // A wrong fix passes one of the lesson's tasks.
+  expect(err.match(/yaml:\d+: \w+/g)).toEqual(['yaml:25: warning']);
   expect(out.match(/no mistakes .*/g)).toEqual(
     ['in 3 figures', 'in 1 figure', 'with 1 seed'].map((what) => `no mistakes ${what}`),
   );
