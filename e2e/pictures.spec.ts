@@ -125,7 +125,7 @@ test('on a low screen a tool opens below the picture, which stays whole', { tag:
   const narrower = (await stage(page).boundingBox())!;
   expect(details.x).toBeGreaterThanOrEqual(narrower.x + narrower.width);
   // The keyboard comes to them in the order in which they stand.
-  await expect(page.locator('main, [role=tabpanel]').first()).toHaveRole('main');
+  await expect(page.locator('[role=application], [role=tabpanel]').first()).toHaveRole('application');
   await page
     .getByRole('button', { name: say('diagram.views.map'), exact: true })
     .first()

@@ -6,6 +6,7 @@ import type { FollowedRequest } from '../../model/views/users.ts';
 import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
+import { useMedia } from '../kit/use-media.ts';
 import { useSize } from '../kit/use-size.ts';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
@@ -64,8 +65,8 @@ export interface DiagramProps {
   readonly beside?: ReactNode;
 }
 
-/** Below this width a panel leaves little of the picture, so it gives way when a story begins, unless it is the terminal. */
-const PHONE_WIDTH = 600;
+/** In such a window a panel leaves little of the picture, so it gives way when a story begins, unless it is the terminal. */
+const NARROW = '(max-width: 599px)';
 
 /** Takes the size of the element that it is in. */
 export function Diagram({
@@ -87,7 +88,7 @@ export function Diagram({
   const Flow = useFlow();
   const request = useFollowed();
   const address = useView((state) => state.address);
-  const isPhone = size !== undefined && size.width < PHONE_WIDTH;
+  const isPhone = useMedia(NARROW);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
     const { sheet, dock } = session.view.getState();

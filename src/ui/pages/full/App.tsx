@@ -161,23 +161,25 @@ function OnDesk({ showsGuide, bar }: OnDeskProps) {
           </Boundary>
         </aside>
       )}
-      <Workbench bar={bar}>
-        <Split
-          edge="right"
-          pane={showsDetails && <Details />}
-          label={TEXT.resizeInspector}
-          size={width}
-          least={LEAST_DETAILS}
-          leastLeft="35%"
-          onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
-        >
-          <main className={styles.middle}>
-            <EndsDifferently />
-            <Stage />
-            <Below />
-          </main>
-        </Split>
-      </Workbench>
+      <main className={styles.middle}>
+        <Workbench bar={bar}>
+          <Split
+            edge="right"
+            pane={showsDetails && <Details />}
+            label={TEXT.resizeInspector}
+            size={width}
+            least={LEAST_DETAILS}
+            leastLeft="35%"
+            onResize={(inspectorWidth) => preferences.setState({ inspectorWidth })}
+          >
+            <div className={styles.middle}>
+              <EndsDifferently />
+              <Stage />
+              <Below />
+            </div>
+          </Split>
+        </Workbench>
+      </main>
     </div>
   );
 }
