@@ -59,6 +59,15 @@ describe.each(['idea/cluster', 'map'])('the target on %s', (address) => {
     expect(JSON.stringify(scene.boxes)).not.toContain('Succeeded');
   });
 
+  it('counts no outline among the pods that a screen reader hears of', async () => {
+    const { scene, state } = await sceneAfter(address, []);
+    const real = (await loadView(address))(state, { only: ['workers', 'users', 'objects'] }, scene);
+    const labelsIn = ({ boxes }: typeof scene) =>
+      boxes.flatMap(({ id, label }) => (/^(node|Deployment)\//.test(id) && label) || []);
+    expect(labelsIn(scene)).not.toEqual([]);
+    expect(labelsIn(scene)).toEqual(labelsIn(real));
+  });
+
   it('keeps the secret of a puzzle', async () => {
     expect(await sceneAfter(address, [], { ...TASK, target: false })).toMatchObject({ pods: 0, objects: [] });
   });
