@@ -25,9 +25,10 @@ describe('the engine and the model', () => {
     const files = sourceFiles().filter((file) => /^(engine|model)\//.test(file) && !isForTests(file));
     const found = files.flatMap((file) => impureWords(file, readSource(file)).map((word) => `${file}: ${word}`));
     // The page's interface to an engine is asynchronous. It is only a type, and the engine does not use it.
-    // The CEL library holds a timestamp as a Date.
+    // The CEL library holds a timestamp as a Date. The package's entry warns a program of a removed option.
     expect([...new Set(found)].sort()).toEqual([
       'engine/api/kinds/cel/values.ts: Date',
+      'engine/released/warnings.ts: console',
       'model/channel/calls.ts: Promise',
       'model/channel/source.ts: Promise',
     ]);

@@ -26,7 +26,14 @@ export { lineOfField, parseYaml } from './api/yaml.ts';
 export { continueFrom, SimulatedCluster, type TestedRequest } from './cluster-acts.ts';
 export { KUBECTL } from './cluster-queries.ts';
 export { parseImageReference } from './components/runtime/image-reference.ts';
-export { imageNamed, needsOpenRegistry, pullError } from './components/runtime/images.ts';
+export {
+  imageNamed,
+  imageNamed,
+  inventedTagOf,
+  needsOpenRegistry,
+  needsOpenRegistry,
+  pullError,
+} from './components/runtime/images.ts';
 export type { OutcomePoll } from './inputs/acts/act-target.ts';
 export { perform } from './inputs/acts/acts.ts';
 export { GroupError } from './inputs/acts/group-changes.ts';
@@ -49,6 +56,7 @@ export { changingCommandsIn, isInContainerAt, isWatchedAt, lastTypedWriteAt, ran
 export { failedCommands } from './observe/refused-objects.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 export { watchForHappening } from './observe/story/next-happening.ts';
+export { admitsUnknown } from './os/cri/image-description.ts';
 export { OptionsError } from './setup/options.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */

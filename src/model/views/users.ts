@@ -1,4 +1,3 @@
-import type { ClusterOptions } from '../state/options.ts';
 import type { Match, Obstacle, Packet } from './packet.ts';
 
 /** As the sender of requests or as their way in: whichever node is up. */
@@ -11,7 +10,7 @@ export const WITH_CALLS = { followsCalls: true, callsForAll: true } as const;
 const isOfUsers = ({ from }: UsersSpec): boolean => !from?.startsWith('Pod/');
 
 /** The users with their defaults: they follow the calls, unless they or else the cluster's options say otherwise. */
-export function followingCalls(users: UsersSpec, options: Pick<ClusterOptions, 'followsCalls'>): UsersSpec {
+export function followingCalls(users: UsersSpec, options: Pick<UsersSpec, 'followsCalls'>): UsersSpec {
   const isDefault = users.followsCalls === undefined && isOfUsers(users) && options.followsCalls !== false;
   return isDefault ? { ...users, followsCalls: true } : users;
 }

@@ -2,8 +2,7 @@
  * A run without an `ending` does not say how its pods fared. But the releases that saved such runs did not model these
  * failures, so a pod that now has one of them has fared differently.
  */
-import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { imageNamed, inventedTagOf } from '../../engine/components/runtime/images.ts';
+import { imageNamed, inventedTagOf, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, ContainerStatus, Event, Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { Removed } from '../../model/released/removed-options.ts';

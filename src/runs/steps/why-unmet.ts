@@ -1,7 +1,5 @@
 /** Tells the author of a lesson or a figure what in the cluster has kept a step from succeeding. */
-import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { needsOpenRegistry } from '../../engine/components/runtime/images.ts';
-import { admitsUnknown } from '../../engine/os/cri/image-description.ts';
+import { admitsUnknown, needsOpenRegistry, type SimulatedCluster } from '../../engine/cluster.ts';
 import { hasCondition } from '../../model/api/conditions.ts';
 import type { Event, Pod } from '../../model/api/generated/types.ts';
 import { splitKey } from '../../model/objects/keys.ts';

@@ -87,7 +87,8 @@ it('a dead callee turns its arrow red, and the Users card shows those who fare w
   cluster.run('kubectl create service clusterip leader --tcp=80');
   cluster.run('kubectl set selector service leader app=db,role=master');
   cluster.advance(15_000);
-  for (const name of ['web', 'db']) cluster.ask({ name, to: `Service/default/${name}` });
+  // The users of web do without db, so that the two groups fare differently.
+  for (const name of ['web', 'db']) cluster.ask({ name, to: `Service/default/${name}`, followsCalls: false });
   cluster.advance(3_000);
   const draw = (): Scene => appsView(state, {}, STAGE);
   const colour = () => draw().wires.find(({ id }) => id.startsWith('call/'))?.colour;
