@@ -28,9 +28,7 @@ export { KUBECTL } from './cluster-queries.ts';
 export { parseImageReference } from './components/runtime/image-reference.ts';
 export {
   imageNamed,
-  imageNamed,
   inventedTagOf,
-  needsOpenRegistry,
   needsOpenRegistry,
   pullError,
 } from './components/runtime/images.ts';
