@@ -61,7 +61,7 @@ if (!isFixture) {
   if (before === undefined) void loadRunOfAddress(session);
   if (before === undefined && new URLSearchParams(location.search).has('operator'))
     void loadPictureActions().then(({ openTemplate }) => openTemplate(session));
-  void keepForReload(session, before !== undefined);
+  void keepForReload(session, before === undefined ? 'address' : 'kept');
   stepOutOnBack(session, () => !hasLesson(session));
   keepForOffline();
   followLessonOfAddress(session, before === undefined);

@@ -30,15 +30,17 @@ export function watchdog(ping: () => void, died: () => void): Watchdog {
     isLeaving = type === 'pagehide';
   };
   for (const type of ['pagehide', 'pageshow']) globalThis.addEventListener?.(type, noteLeaving, watching);
+  const watchLock = async (name: string): Promise<void> => {
+    // A worker whose origin is not the page's has locks of its own.
+    const isShared = await navigator.locks.request(name, { ifAvailable: true }, (lock) => lock === null);
+    if (isShared) await navigator.locks.request(name, { signal: watching.signal }, () => isLeaving || report());
+  };
   return {
     hear(lock) {
       if (watching.signal.aborted) return;
       unanswered = 0;
       timer ??= setInterval(() => (++unanswered > MOST_UNANSWERED ? report() : ping()), PING_EVERY_MS);
-      if (lock !== undefined)
-        navigator.locks
-          .request(lock, { signal: watching.signal }, () => isLeaving || report())
-          .catch(() => 'pings remain');
+      if (lock !== undefined) watchLock(lock).catch((error) => watching.signal.aborted || console.warn(error));
     },
     stop,
   };

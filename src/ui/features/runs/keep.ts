@@ -1,10 +1,11 @@
 /** Stores every cluster that a page shows as an entry of its own, so that no cluster ever takes the place of another. */
 import { ENGINE_BUILD } from '../../../client/engine-connection.ts';
 import { rememberVisit } from '../../kit/first-visit.ts';
+import { isPersistent } from '../../kit/storage/persistent.ts';
 import { type Saving, WorkStorage } from '../../kit/storage/work-storage.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { isOwnRun, markOwnFrom } from '../../session/authorship.ts';
-import { draftsStore, readDrafts } from '../../session/drafts.ts';
+import { type Drafts, draftsStore, hasDrafts, readDrafts } from '../../session/drafts.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -18,11 +19,17 @@ import { restartPage } from './restart.ts';
 import { beforeLeaving, Saver } from './saver.ts';
 import { CLUSTER_FORMAT, type Contents, type StoredCluster, storedCluster } from './stored-cluster.ts';
 
+/** Firefox asks its user before it promises to keep a site's data, so the page waits until there are so many inputs. */
+const WORTH_KEEPING = 6;
+
 /** The page in which work is kept. */
 export interface Place {
   /** Under which the tab remembers its cluster. Nothing is kept while there is none. */
   addressOf(): string | undefined;
+  /** The work goes on in this page of Learn, and not in the full page. */
   readonly isLearn?: boolean;
+  /** The page's address has made its first cluster, and would make it again. */
+  readonly beginsByAddress?: boolean;
 }
 
 /** The stored cluster that the page writes to. */
@@ -42,7 +49,8 @@ interface Taken {
   readonly address: string;
   readonly moment: Moment;
   readonly contents: Contents;
-  readonly hasOnlySetUp: boolean;
+  /** The address alone makes this cluster again. */
+  readonly isOfAddress: boolean;
 }
 
 /** Shows a stored run. It resolves to false if the reader has cancelled that, or the run does not fit the page. */
@@ -53,6 +61,7 @@ export const keeperOf = perSession((session) => new Keeper(session));
 export class Keeper {
   readonly #session: Session;
   #entry: Entry | undefined;
+  #taken: Taken | undefined;
   /** How many stored clusters are being opened. Such a run has its entry already. */
   #opening = 0;
   /** The tab goes on pointing to a cluster that it could not open. */
@@ -105,9 +114,9 @@ export class Keeper {
       this.#hasTriedToOpen = true;
       const { moment, summary } = cluster;
       const point = kept?.resume?.build === ENGINE_BUILD ? kept.resume.point : undefined;
-      if (!(await show(JSON.stringify(moment), point))) return 'notShown';
+      if (!(await show(JSON.stringify({ ...moment, drafts: undefined }), point))) return 'notShown';
       if (summary.isOwn) markOwnFrom(session, session.mirror.run);
-      draftsStore(session).setState(readDrafts(moment.drafts));
+      this.#showDrafts(readDrafts(moment.drafts));
       const entry = this.#begin(session.mirror.run, summary.isOwn, released ? undefined : { id, storage });
       entry.newest = cluster;
       return 'shown';
@@ -117,8 +126,17 @@ export class Keeper {
     }
   }
 
+  /** The editor's present text is stored with the cluster that was shown. If there was none, it stays. */
+  #showDrafts(stored: Drafts): void {
+    const unstored = this.#entry === undefined ? draftsNow(this.#session) : undefined;
+    const tabs = [...stored.tabs, ...(unstored?.tabs.filter(({ isUntouched }) => !isUntouched) ?? [])];
+    const closed = [...stored.closed, ...(unstored?.closed ?? [])];
+    if (this.#entry !== undefined || hasDrafts(stored))
+      draftsStore(this.#session).setState(readDrafts({ ...stored, tabs, closed }));
+  }
+
   /** Undefined if another run has taken the place of this one meanwhile. */
-  async #ask({ addressOf, isLearn }: Place): Promise<Taken | undefined> {
+  async #ask({ addressOf, isLearn, beginsByAddress = false }: Place): Promise<Taken | undefined> {
     const session = this.#session;
     const { run } = session.mirror;
     const address = addressOf() as string;
@@ -128,15 +146,17 @@ export class Keeper {
     const contents = { ...contentsOf(session), page: isLearn ? location.href : undefined };
     const answer = await session.source.query({ ask: 'ownRun', isQuick: true, sight });
     if (answer?.number !== run) return undefined;
-    return { run, address, contents, moment: { ...answer.run, sight, drafts }, hasOnlySetUp: answer.hasOnlySetUp };
+    const isOfAddress = beginsByAddress && run === 1 && answer.hasOnlySetUp && contents.lesson === undefined;
+    return { run, address, contents, moment: { ...answer.run, sight, drafts }, isOfAddress };
   }
 
-  #take({ run, address, moment, contents, hasOnlySetUp }: Taken, isUrgent = false): void {
+  #take(taken: Taken, isUrgent = false): void {
+    const { run, address, moment, contents, isOfAddress } = taken;
+    this.#taken = taken;
     const { lesson } = contents;
     let entry = this.#entry;
     if (entry === undefined || entry.run < run) {
-      // The address alone makes such a cluster again.
-      if (run === 1 && hasOnlySetUp && lesson === undefined && moment.drafts === undefined) {
+      if (isOfAddress && moment.drafts === undefined) {
         if (!this.#hasTriedToOpen) forgetPointers((pointer) => pointer.address === address);
         return;
       }
@@ -146,6 +166,7 @@ export class Keeper {
     }
     if (entry.run !== run) return;
     entry.newest = storedCluster(moment, entry.isOwn, contents);
+    if (isUrgent && moment.inputs.length >= WORTH_KEEPING) void isPersistent();
     if (isUrgent) entry.storage.saveAtOnce(entry.newest);
     pointTo({ address, id: entry.id, isResumed: lesson?.isUnsolved }, lesson === undefined);
     save(entry, entry.newest);
@@ -188,6 +209,9 @@ export class Keeper {
   /** The engine may have no time left to answer, but the editor's text is known here. */
   #saveAtOnce(): void {
     const session = this.#session;
+    const taken = this.#taken;
+    if (taken?.run === session.mirror.run && taken.run !== this.#entry?.run && this.#opening === 0)
+      this.#take({ ...taken, moment: { ...taken.moment, drafts: draftsNow(session) } });
     const entry = this.#entry;
     if (entry?.newest === undefined) return;
     const { moment, summary } = entry.newest;

@@ -8,8 +8,8 @@ import { TEXT } from './text.ts';
 
 type Outcome = 'shown' | 'notShown' | 'gone';
 
-export async function startKeeping(session: Session): Promise<void> {
-  keeperOf(session).start({ addressOf: addressNow });
+export async function startKeeping(session: Session, beginsByAddress: boolean): Promise<void> {
+  keeperOf(session).start({ addressOf: addressNow, beginsByAddress });
   await migrateReleased();
 }
 

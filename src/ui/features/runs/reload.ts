@@ -19,8 +19,9 @@ const PRESENTING = 'orrery.presenting';
 /** Whether the page shows none of the reader's earlier clusters, and may offer one. */
 export const mayOfferEarlier = createStore<boolean>(() => false);
 
-/** Shows the tab's cluster again, if it `isResumed`. From then on what is shown is kept. */
-export async function keepForReload(session: Session, isResumed: boolean): Promise<void> {
+/** Shows the tab's cluster again, if the page begins with the `kept` one. From then on what is shown is kept. */
+export async function keepForReload(session: Session, beginning: 'address' | 'kept' | 'tour'): Promise<void> {
+  const isResumed = beginning === 'kept';
   const { address } = session.view.getState();
   const restart = takeRestart();
   whenErased();
@@ -34,7 +35,7 @@ export async function keepForReload(session: Session, isResumed: boolean): Promi
   await untilRunning(session);
   if (restart !== undefined) say(session, TEXT.restarted);
   addEventListener('pagehide', () => store('sessionStorage', PLAYING, yesIf(session.playback.getState().playing)));
-  await (await import('./open-stored.ts')).startKeeping(session);
+  await (await import('./open-stored.ts')).startKeeping(session, beginning !== 'tour');
   // Whoever has followed a link to a run or a lesson wants that.
   const isLinked = location.hash !== '' || new URLSearchParams(location.search).has('lesson');
   mayOfferEarlier.setState(!isBack && (isResumed || !isLinked), true);

@@ -3,6 +3,7 @@ import { readJson } from '../../../model/text/read-json.ts';
 import { whyNotJson } from '../../../words/files.ts';
 import { saveFile } from '../files.ts';
 import { readTextFile } from '../read-file.ts';
+import { isPersistent } from '../storage/persistent.ts';
 import { store, stored } from '../stored.ts';
 import { TEXT } from './text.ts';
 
@@ -28,24 +29,6 @@ export async function readCopy(backup: Backup, file: File): Promise<(() => unkno
   const json = readJson(read.text);
   const isDamaged = 'mistake' in json && read.text.includes('"orrery-');
   return isDamaged ? whyNotJson(json.mistake) : TEXT.other[backup.work](file.name);
-}
-
-const ASKED = 'orrery.asked-to-persist';
-/** Firefox asks its user, who may never answer. */
-const PATIENCE_MS = 15_000;
-
-/** Asks for persistent storage, and says whether the site has it. Only a secure context has `navigator.storage`. */
-async function isPersistent(): Promise<boolean> {
-  try {
-    if (await navigator.storage.persisted()) return true;
-    // Otherwise Firefox would ask on every page of a workshop.
-    if (stored('sessionStorage', ASKED) !== undefined) return false;
-    store('sessionStorage', ASKED, 'yes');
-    const unanswered = new Promise<boolean>((resolve) => setTimeout(resolve, PATIENCE_MS, false));
-    return await Promise.race([navigator.storage.persist(), unanswered]);
-  } catch {
-    return false;
-  }
 }
 
 /** Asks the browser to keep the work. If it will not promise that, `warn` is called, once for each kind of work. */

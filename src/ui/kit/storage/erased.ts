@@ -1,7 +1,13 @@
 /** What a tab does when the reader deletes everything, in it or in another tab. */
 import { stopStoring, store, storedKeys } from '../stored.ts';
 
-export const ERASED = new BroadcastChannel('orrery.erased');
+let channel: BroadcastChannel | undefined;
+
+/** A tab has only one, so that it does not hear itself. */
+export function erasedChannel(): BroadcastChannel {
+  channel ??= new BroadcastChannel('orrery.erased');
+  return channel;
+}
 
 export function forgetTab(): void {
   for (const key of storedKeys('orrery.', 'sessionStorage')) store('sessionStorage', key);
@@ -17,7 +23,7 @@ export function startAnew(): void {
 const ERASING_MS = 1_500;
 
 export function whenErased(then: () => void = startAnew): void {
-  ERASED.onmessage = () => {
+  erasedChannel().onmessage = () => {
     stopStoring();
     forgetTab();
     setTimeout(then, ERASING_MS);

@@ -94,7 +94,7 @@ export class WorkStorage<Work> {
     });
     if (saving === 'saved') {
       this.#storedHolder = this.#holder;
-      this.#forgetLatest();
+      storeText('localStorage', this.#key + LATEST);
     }
     this.#stored = kept && { work: this.#format.read((saving === 'saved' ? kept.text : kept.before) ?? '') };
     this.#channel.postMessage('taken');

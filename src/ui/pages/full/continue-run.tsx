@@ -16,7 +16,7 @@ export function continueRun(session: Session): ReactNode {
   session.source.speed('story');
   session.view.setState({ address: map, outer: map, map, choices: {}, isFirstView: false });
   session.source.play();
-  void keepForReload(session, false);
+  void keepForReload(session, 'tour');
   keepForOffline();
   stepOutOnBack(session, () => !hasLesson(session));
   addEventListener('hashchange', () => void loadRunOfAddress(session));

@@ -87,7 +87,8 @@ function PlayedLesson({ data, source }: PlayingProps) {
     const address = addressNow();
     const stopKeeping = keeperOf(session).start({
       addressOf: () => (needsKeeping(lessonStore(session).getState()) ? address : undefined),
-      isLearn: true,
+      // A file that is too long for the address goes on in the full page.
+      isLearn: typeof source !== 'string',
     });
     const asked =
       data.id !== undefined && typeof source === 'object'
