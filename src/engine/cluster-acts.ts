@@ -11,6 +11,7 @@ import type {
   TerminalSize,
   UsersSpec,
 } from '../model/cluster.ts';
+import { isPlainPath, type SavedFile } from '../model/laptop.ts';
 import { type MachineCommand, Refusal } from '../model/protocol/act.ts';
 import { followingCalls } from '../model/views/users.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
@@ -36,6 +37,7 @@ import type { ForecastWork, PrognosisWork } from './observe/diagnosis/forecast.t
 import { checkUsers } from './packets/check-users.ts';
 import type { Site } from './packets/site.ts';
 import { targetOf } from './packets/target.ts';
+import { canWait } from './programs/api-client/saved-files.ts';
 import type { Outcome as Applied, RawOutcome } from './programs/api-client/state.ts';
 
 /** What came of a request of `testRequests`. */
@@ -77,7 +79,14 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   }
 
   /** Hands objects to kubectl without waiting; ask `applied` for the results. `line` is the command that does the same. */
-  submitApply(objects: readonly KubernetesObject[], namespace: string, line?: string, isServerSide?: boolean): number {
+  submitApply(
+    objects: readonly KubernetesObject[],
+    namespace: string,
+    line?: string,
+    isServerSide?: boolean,
+    file?: SavedFile,
+  ): number {
+    if (file !== undefined) this.checkSaving(file);
     this.journal.beforeAct();
     const id = this.inputs.nextCommand++;
     const names = objects.map((object) => `${object.kind?.toLowerCase()}/${object.metadata?.name}`);
@@ -90,7 +99,9 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
       namespace,
       text,
       ...(isServerSide && { isServerSide }),
+      ...(file && { file }),
     });
+    if (file !== undefined) this.journal.note({ is: 'act', act: { act: 'saveFile', ...file } }, message.id);
     this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: message.id }, () =>
       this.kubectl()
         .applied.get(String(id))
@@ -196,6 +207,22 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     part('terminal');
     const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text: '', files });
     this.journal.note({ is: 'act', act: { act: 'copyFiles', terminal, files } }, id);
+  }
+
+  /** Saves a file of the page's editor on the laptop. */
+  submitSaved(file: SavedFile): void {
+    this.checkSaving(file);
+    const { id } = this.kernel.submit(KUBECTL, { type: 'saved', file });
+    this.journal.note({ is: 'act', act: { act: 'saveFile', ...file } }, id);
+  }
+
+  private checkSaving(file: SavedFile): void {
+    const state = this.kubectl();
+    if (canWait(state, file)) return;
+    const { create, whyNotSaved } = part('terminal');
+    const isValid = [file.path, file.from ?? file.path].every(isPlainPath);
+    const why = isValid ? whyNotSaved(state.laptop ?? create(), file.path) : 'Invalid argument';
+    if (why !== undefined) throw new Refusal(`${file.path}: ${why}`);
   }
 
   answered(id: number): RawOutcome | undefined {

@@ -15,8 +15,10 @@ import type {
   Trace,
   UsersView,
 } from '../model/cluster.ts';
+import { LAPTOP_HOME, type LaptopFile, type SavedFile } from '../model/laptop.ts';
 import type { PictureQuery } from '../model/pictures/queries.ts';
 import type { Diagnosis, DiagnosisOptions } from '../model/protocol/diagnosis.ts';
+import type { FindingLine, LinesAsked } from '../model/protocol/finding-lines.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../model/protocol/node-details.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import type { BrowserRequest } from '../model/views/users.ts';
@@ -39,6 +41,7 @@ import { ClusterReader } from './observe/cluster-reader.ts';
 import type { FullDiagnosis } from './observe/diagnosis/findings.ts';
 import { networkOf } from './packets/machine-network.ts';
 import type { Site } from './packets/site.ts';
+import { awaitedPaths, laptopFileIn } from './programs/api-client/saved-files.ts';
 import type { KubectlState } from './programs/api-client/state.ts';
 import type { FilePlace } from './programs/laptop/part.ts';
 import { isAtWork, viewTerminal } from './programs/laptop/screen.ts';
@@ -220,7 +223,35 @@ export class ClusterQueries {
   /** The files and the open ports of the user's computer. */
   laptop(): LaptopView {
     const { laptop } = this.kubectl();
-    return laptop === undefined ? { files: [], ports: [] } : part('terminal').view(laptop);
+    const { files, ports } = laptop === undefined ? { files: [], ports: [] } : part('terminal').view(laptop);
+    const awaited = awaitedPaths(this.kubectl(), this.arrivingFiles());
+    return { files: [...new Set([...files, ...awaited])].sort(), ports };
+  }
+
+  /** A file as the editor shows it. A save counts at once, also while the clock stands still. */
+  editedFile(path: string): LaptopFile {
+    return laptopFileIn(this.kubectl(), this.arrivingFiles(), path);
+  }
+
+  private arrivingFiles(): SavedFile[] {
+    const { log, agenda } = this.kernel;
+    const recent = log.acts.slice(log.acts.findLastIndex(({ dueAt }) => dueAt < this.now) + 1);
+    return recent.flatMap(({ id, body }) => {
+      const file = body.type === 'saved' || body.type === 'apply' ? body.file : undefined;
+      return file && agenda.all().some((message) => message.id === id) ? file : [];
+    });
+  }
+
+  /** The lines of the laptop's manifests that findings are about. */
+  findingLines(asked: LinesAsked): FindingLine[] {
+    const { laptop } = this.kubectl();
+    const written = [...(laptop?.files.keys() ?? [])].map((path) => path.replace(`${LAPTOP_HOME}/`, ''));
+    const paths = new Set([...asked.open, ...awaitedPaths(this.kubectl(), this.arrivingFiles()), ...written]);
+    const files = [...paths].flatMap((path) => {
+      const text = /\.(ya?ml|json)$/.test(path) || asked.open.includes(path) ? this.editedFile(path).text : undefined;
+      return text === undefined ? [] : { path, text };
+    });
+    return part('finding-lines').findingLines(this, files, asked);
   }
 
   /** The text of a file on a node, or in one of its containers. */
@@ -335,6 +366,7 @@ declare module './kernel/parts.ts' {
   interface Parts {
     answers: typeof import('./parts/answers.ts').default;
     diagnosis: typeof import('./parts/diagnosis.ts').default;
+    'finding-lines': typeof import('./parts/finding-lines.ts').default;
     pictures: typeof import('./parts/pictures.ts').default;
     queries: typeof import('./parts/queries.ts').default;
   }

@@ -10,6 +10,7 @@ import corefile from './parts/corefile.ts';
 import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
 import diagnosis from './parts/diagnosis.ts';
+import findingLines from './parts/finding-lines.ts';
 import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
 import helm from './parts/helm.ts';
@@ -50,6 +51,7 @@ export const PARTS: Parts = {
   'database-clients': databaseClients,
   diagnosis,
   'server-startup': serverStartup,
+  'finding-lines': findingLines,
   'flow-control': flowControl,
   'full-api': fullApi,
   helm,

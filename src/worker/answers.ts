@@ -69,6 +69,10 @@ export function answerOf(
       return cluster.laptop();
     case 'laptopFile':
       return cluster.laptopFile(query.path) ?? null;
+    case 'editedFiles':
+      return query.paths.map((path) => cluster.editedFile(path));
+    case 'findingLines':
+      return cluster.findingLines(query);
     case 'outputOfRead':
       return outputOfRead(cluster, query.id, query.text, query.size) ?? null;
     case 'completions':

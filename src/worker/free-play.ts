@@ -84,7 +84,8 @@ export class FreePlay {
     const terminal = terminalOf(input);
     // At a fixed speed, a picture shows a click's request on its way.
     const isAwaited = terminal !== undefined || input.act === 'apply' || player.speed === 'story';
-    if (!isAwaited || terminal === HIDDEN_TERMINAL || !this.triesInCopies(history)) return false;
+    if (!isAwaited || input.act === 'saveFile' || terminal === HIDDEN_TERMINAL || !this.triesInCopies(history))
+      return false;
     player.results.expect(history, terminal);
     return true;
   }
@@ -145,7 +146,7 @@ const terminalOf = (act: Act): string | undefined => ('terminal' in act ? act.te
 
 /** Ctrl-C, a saved file and a line for a running program belong to the command that is there already. */
 function beginsAction({ cluster }: History, act: Act): boolean {
-  if (act.act !== 'type') return !('terminal' in act);
+  if (act.act !== 'type') return !('terminal' in act) && act.act !== 'saveFile';
   const { waitsFor } = cluster.terminal(act.terminal, Number.MAX_SAFE_INTEGER);
   return waitsFor === 'command' && act.text.endsWith('\n') && act.text.trim() !== '';
 }

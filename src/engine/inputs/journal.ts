@@ -50,7 +50,7 @@ export type Done =
   | Write
   | Input
   /** It is always repeated, and never blamed. */
-  | { readonly is: 'act'; readonly act: Extract<Act, { readonly act: 'etcd' | 'machine' | 'copyFiles' }> }
+  | { readonly is: 'act'; readonly act: Extract<Act, { readonly act: 'etcd' | 'machine' | 'copyFiles' | 'saveFile' }> }
   | { readonly is: 'fault'; readonly id: string; readonly fault: Fault }
   | { readonly is: 'heal'; readonly id?: string | undefined }
   | { readonly is: 'ask'; readonly users: UsersSpec }

@@ -15,6 +15,7 @@ import { installedKubectl } from '../programs/laptop/kubectl-version.ts';
 import type { TerminalWorld } from '../programs/laptop/program.ts';
 import { LAPTOP_PROGRAMS, PROGRAMS } from '../programs/laptop/programs/index.ts';
 import { sshKeygen } from '../programs/laptop/programs/ssh-keygen.ts';
+import { saveFile, whyNotSaved } from '../programs/laptop/save-file.ts';
 import { type Laptop, newLaptop } from '../programs/laptop/state.ts';
 import type { Installed } from '../programs/laptop/step.ts';
 import { viewLaptop } from '../programs/laptop/view.ts';
@@ -56,6 +57,8 @@ export default {
   ...laptopWith(programs),
   create,
   keepApplied,
+  saveFile,
+  whyNotSaved,
   answerMachineRequest,
   nodeFile,
   tools: { kubectl: kubectlInPod },

@@ -30,7 +30,7 @@ const TYPO = /^error: |^Error: |\(NotFound\)|not found$|syntax error|No such fil
 /** By then the cluster's usual timers, such as those of eviction and scaling down, have run out. */
 const MOST_WAIT_SECONDS = 840;
 const TIMED_OUT = 124;
-const SAME_WITH_ANY_SEED = ['apply', 'ask', 'stopAsking', 'scale', 'cordon'];
+const SAME_WITH_ANY_SEED = ['apply', 'saveFile', 'ask', 'stopAsking', 'scale', 'cordon'];
 
 type Done = readonly (Command | OtherAct)[];
 

@@ -86,6 +86,7 @@ function mergePatchOf(old: Fields, now: Fields): Fields {
 
 export function stepOf({ act, healed }: OtherAct): Step {
   if (act.act === 'apply' && act.namespace === undefined) return { apply: act.text };
+  if (act.act === 'saveFile' && act.from === undefined) return { write: { [act.path]: act.text } };
   if (act.act === 'inject') return { break: act.fault };
   if (act.act === 'ask') {
     // No text may contain this field, which a figure derives from the sender's name.

@@ -1,5 +1,6 @@
 import type { Fact } from '../../words/facts.ts';
 import type { KubernetesObject, ObjectRef } from '../api/object.ts';
+import type { LaptopFile } from '../laptop.ts';
 import type { NodeRules, RuleCounts } from '../network/node-rules.ts';
 import type { PictureQuery } from '../pictures/queries.ts';
 import type { ApplyResult, Outcome } from '../protocol/act.ts';
@@ -8,6 +9,7 @@ import type { Forecast } from '../protocol/blame.ts';
 import type { Cause, Consequences, Trace } from '../protocol/causes.ts';
 import type { ControllerLoop } from '../protocol/controller-loop.ts';
 import type { Diagnosis, DiagnosisOptions } from '../protocol/diagnosis.ts';
+import type { FindingLine, LinesAsked } from '../protocol/finding-lines.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../protocol/node-details.ts';
 import type { LineSummary } from '../protocol/ran-line.ts';
 import type { LaptopView, TerminalSize, TerminalView } from '../protocol/terminal.ts';
@@ -61,6 +63,9 @@ export type Query =
   | { readonly ask: 'laptop' }
   /** The path is absolute, or begins in the home directory. */
   | { readonly ask: 'laptopFile'; readonly path: string }
+  /** The files that the editor has open. */
+  | { readonly ask: 'editedFiles'; readonly paths: readonly string[] }
+  | ({ readonly ask: 'findingLines' } & LinesAsked)
   /** What typing a line there would show, if it only reads. It is tried in a copy of the cluster. */
   | { readonly ask: 'outputOfRead'; readonly id: string; readonly text: string; readonly size?: TerminalSize }
   /** Only these may act, and move time. */
@@ -137,6 +142,8 @@ export interface QueryAnswers {
   readonly browserRequest: BrowserRequest | null;
   readonly laptop: LaptopView;
   readonly laptopFile: string | null;
+  readonly editedFiles: readonly LaptopFile[];
+  readonly findingLines: readonly FindingLine[];
   readonly outputOfRead: string | null;
   readonly completions: readonly string[];
   readonly outline: ManifestOutline;

@@ -19,7 +19,11 @@ export type Act =
       readonly isServerSide?: boolean;
       /** A shorter command that creates the same objects, such as `kubectl create configmap`. */
       readonly line?: string;
+      /** The text is first saved as this file of the laptop. */
+      readonly path?: string;
     }
+  /** Saves a file of the laptop, whose path begins in the home directory or is absolute. `from` is its former path. */
+  | { readonly act: 'saveFile'; readonly path: string; readonly text: string; readonly from?: string }
   | { readonly act: 'delete'; readonly ref: ObjectRef; readonly gracePeriodSeconds?: number }
   | { readonly act: 'scale'; readonly ref: ObjectRef; readonly replicas: number }
   /** Changes part of an object; `line`: the command that does the same. */

@@ -8,7 +8,7 @@ export function commandLineOf(act: Act): string | undefined {
   switch (act.act) {
     case 'apply': {
       const flags = [...(act.namespace ? ['-n', act.namespace] : []), ...(act.isServerSide ? ['--server-side'] : [])];
-      return act.line ?? sh`kubectl apply -f ${act.title ?? '-'} ${flags}`;
+      return act.line ?? sh`kubectl apply -f ${act.path ?? act.title ?? '-'} ${flags}`;
     }
     case 'delete':
       return sh`kubectl delete ${targetOf(act.ref)} ${graceFlagOf(act.gracePeriodSeconds)}`;

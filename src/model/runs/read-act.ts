@@ -27,6 +27,12 @@ export function readAct(value: unknown, where: string): Act {
     case 'apply':
       must('text', 'string');
       if (input.line !== undefined) must('line', 'string');
+      if (input.path !== undefined) must('path', 'string');
+      break;
+    case 'saveFile':
+      must('path', 'string');
+      must('text', 'string');
+      if (input.from !== undefined) must('from', 'string');
       break;
     case 'delete':
     case 'evict':

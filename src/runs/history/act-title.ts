@@ -5,6 +5,7 @@ const CHANGES = {
   add: (what: string) => `add ${what}`,
   remove: (what: string) => `remove ${what}`,
   promote: (what: string) => `promote ${what}`,
+  save: (what: string) => `save ${what}`,
   lead: (what: string) => `lead ${what}`,
 };
 
@@ -45,7 +46,7 @@ export function titleOf(input: Act): string {
   switch (input.act) {
     case 'apply':
       if (input.line !== undefined) return input.line.replace(/^kubectl /, '');
-      return `apply ${input.title ?? /^\s*name:\s*["']?([\w.-]+)/m.exec(input.text)?.[1] ?? 'YAML'}`;
+      return `apply ${input.path ?? input.title ?? /^\s*name:\s*["']?([\w.-]+)/m.exec(input.text)?.[1] ?? 'YAML'}`;
     case 'delete':
       return `delete ${input.ref.kind.toLowerCase()}/${input.ref.name}`;
     case 'scale':
@@ -82,6 +83,8 @@ export function titleOf(input: Act): string {
       return 'download';
     case 'copyFiles':
       return 'copy files';
+    case 'saveFile':
+      return CHANGES.save(input.path);
     case 'leaveEditor':
       return input.text === undefined ? 'leave the editor' : 'save and leave the editor';
     case 'ask':

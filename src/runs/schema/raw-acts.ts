@@ -56,6 +56,7 @@ export const RAW_ACTS: Readonly<Record<Act['act'], RawAct>> = {
     schema: having({ terminal: TEXT, files: map('The text of each file.', TEXT) }),
     short: 'write: { notes.txt: Hello }',
   },
+  saveFile: { schema: having({ path: TEXT, text: TEXT }, { from: TEXT }), short: 'write: { notes.txt: Hello }' },
   inject: { schema: having({ fault: FAULT }), short: 'break: node-power-off kind-worker' },
   heal: { schema: having({}, { id: TEXT }), short: 'heal: all' },
   ask: { schema: having({ users: { ...USERS, additionalProperties: true } }), short: 'users: { to: web }' },

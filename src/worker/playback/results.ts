@@ -64,10 +64,10 @@ export class Results {
     return ahead?.terminal === terminal ? ahead.copy : history.cluster;
   }
 
-  /** The next command comes after the result that the reader has seen, so that is also where its words are completed. */
+  /** The next command comes after the result that the reader has seen, so its completions and the laptop's files are from there too. */
   answering(history: History, query: Query): SimulatedCluster {
     if (query.ask === 'terminal') return this.showing(history, query.id);
-    const isOfPrompt = query.ask === 'completions' || query.ask === 'commandHistory';
+    const isOfPrompt = ['completions', 'commandHistory', 'laptop', 'editedFiles', 'findingLines'].includes(query.ask);
     return (isOfPrompt ? this.aheadOf(history)?.copy : undefined) ?? history.cluster;
   }
 

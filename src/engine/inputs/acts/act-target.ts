@@ -1,5 +1,6 @@
 import type { KubernetesObject, ObjectRef } from '../../../model/api/object.ts';
 import type { RestRequest } from '../../../model/api/rest.ts';
+import type { SavedFile } from '../../../model/laptop.ts';
 import type { ApplyResult, EtcdCommand, MachineCommand, Outcome } from '../../../model/protocol/act.ts';
 import type { WebhookAnswer } from '../../../model/protocol/bridge.ts';
 import type { TerminalSize } from '../../../model/protocol/terminal.ts';
@@ -20,7 +21,14 @@ export interface ActTarget {
     close(id: number): void;
   };
   parse(text: string): Manifests;
-  submitApply(objects: readonly KubernetesObject[], namespace: string, line?: string, isServerSide?: boolean): number;
+  submitApply(
+    objects: readonly KubernetesObject[],
+    namespace: string,
+    line?: string,
+    isServerSide?: boolean,
+    file?: SavedFile,
+  ): number;
+  submitSaved(file: SavedFile): void;
   applied(id: number): ApplyResult[] | undefined;
   lineOf(result: ApplyResult, source: YamlDocument | undefined): number;
   pathOf(ref: ObjectRef): string | undefined;

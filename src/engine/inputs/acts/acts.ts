@@ -16,14 +16,15 @@ type Acts = { readonly [Name in Act['act']]: Start<Extract<Act, { readonly act: 
 
 const ACTS: Acts = {
   apply: (cluster, act) => {
-    const { text, namespace = 'default', title = '' } = act;
+    const { text, namespace = 'default', title = '', path } = act;
     const read = cluster.parse(text);
     if ('error' in read) return { error: read.error };
     const command = cluster.submitApply(
       read.objects,
       namespace,
-      /^\S+\.(ya?ml|json)$/.test(title) ? commandLineOf(act) : act.line,
+      path !== undefined || /^\S+\.(ya?ml|json)$/.test(title) ? commandLineOf(act) : act.line,
       act.isServerSide,
+      path === undefined ? undefined : { path, text },
     );
     return (asked) => {
       const applied = asked.applied(command);
@@ -79,6 +80,10 @@ const ACTS: Acts = {
   },
   copyFiles: (cluster, { terminal, files }) => {
     cluster.submitFiles(terminal, files);
+    return () => ({});
+  },
+  saveFile: (cluster, { path, text, from }) => {
+    cluster.submitSaved({ path, text, ...(from !== undefined && { from }) });
     return () => ({});
   },
   leaveEditor: (cluster, { terminal, text }) => {

@@ -36,7 +36,7 @@ const SLEEP = /^\s*sleep\s+(\d+(?:\.\d+)?)([smh]?)\s*$/;
 const IGNORES_FAILURE = /\|\|\s*(true|:)\s*$/;
 const UNIT_MS: Readonly<Record<string, number>> = { '': 1_000, s: 1_000, m: 60_000, h: 3_600_000 };
 /** Acts that concern only the laptop or the simulated users. */
-const OUTSIDE: ReadonlySet<Act['act']> = new Set(['copyFiles', 'stopAsking', 'allowWebhooks']);
+const OUTSIDE: ReadonlySet<Act['act']> = new Set(['copyFiles', 'saveFile', 'stopAsking', 'allowWebhooks']);
 
 /**
  * A step is taken when the cluster has come to rest after the one before. A `sleep` between two steps replaces that

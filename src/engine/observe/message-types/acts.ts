@@ -25,6 +25,7 @@ export const ACTS: MessageTypes = {
     light: whole,
   },
   filesChanged: { traffic: 'user', label: ({ body }) => `write ${body.paths[0]?.replace(/.*\//, '')}`, light: whole },
+  saved: { traffic: 'user', label: ({ body }) => `write ${body.file.path.replace(/.*\//, '')}` },
   machineResponse: { traffic: 'user', label: () => 'output' },
   plan: intervention('plan'),
   fault: intervention('fault'),

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { SavedFile } from '../../../model/laptop.ts';
 import type { Applied } from '../../../model/protocol/applied.ts';
 import { newClient } from '../../api/client/client.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
@@ -19,6 +20,14 @@ export interface ApplyCommand extends BaseBody {
   /** The command line that it stands for. */
   readonly text?: string;
   readonly isServerSide?: boolean;
+  /** The file that is saved first, and that the objects are from. */
+  readonly file?: SavedFile;
+}
+
+/** A file that the page's editor saves. */
+export interface SaveCommand extends BaseBody {
+  readonly type: 'saved';
+  readonly file: SavedFile;
 }
 
 /** One REST call, as `kubectl --raw` or curl. */
@@ -111,6 +120,8 @@ export interface KubectlState {
   laptop?: Laptop;
   /** What the page has applied under the name of a file, until the laptop gets those files. */
   appliedFiles?: Record<string, readonly KubernetesObject[]>;
+  /** What the page's editor has last saved, by path. A new laptop gets these files. */
+  savedFiles?: Record<string, string>;
   /** Whether webhooks at loopback addresses are on this computer. */
   hasWebhooks?: true;
   /** The last manifests that the page has applied. */
@@ -136,6 +147,6 @@ export function createKubectl({ server }: KubectlConfig): KubectlState {
 
 declare module '../../kernel/types.ts' {
   interface Bodies {
-    kubectl: ApplyCommand | RawCommand | RelayCommand | TypeCommand | LeaveEditor | Downloaded;
+    kubectl: ApplyCommand | SaveCommand | RawCommand | RelayCommand | TypeCommand | LeaveEditor | Downloaded;
   }
 }

@@ -1,5 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { SavedFile } from '../../../model/laptop.ts';
 import { withApplied } from '../../../model/protocol/applied.ts';
 import { call, receive } from '../../api/client/client.ts';
 import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
@@ -10,6 +11,7 @@ import { type Body, type Effect, type Env, type Step, send, timer } from '../../
 import type { LaptopContext } from '../laptop/part.ts';
 import type { Laptop } from '../laptop/state.ts';
 import { mappingIn, pathOf, refusalOf, remarksOn, writeFor } from './apply.ts';
+import { canWait } from './saved-files.ts';
 import type { KubectlState, Mapping, Outcome, Running, TypeCommand } from './state.ts';
 
 /** A person waits for minutes, not for ten seconds. */
@@ -35,7 +37,8 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   if (body.type === 'apply') {
     const command = body;
     const file = /^kubectl apply -f (\w[\w.-]*\.(?:ya?ml|json))(?: |$)/.exec(command.text ?? '')?.[1];
-    if (file) state.appliedFiles = { ...state.appliedFiles, [file]: command.objects };
+    if (command.file) save(state, command.file, env);
+    else if (file) state.appliedFiles = { ...state.appliedFiles, [file]: command.objects };
     const running: Running = { id: command.id, command, outcomes: [] };
     return next(state, running, env);
   }
@@ -48,6 +51,10 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   if (body.type === 'timer' && body.key.startsWith(RETRY)) {
     const running = state.running.get(body.key.slice(RETRY.length));
     return running === undefined ? [] : read(state, running, env);
+  }
+  if (body.type === 'saved') {
+    save(state, body.file, env);
+    return [];
   }
   if (body.type === 'typed') return takeTyped(state, body, env);
   if (body.type === 'edited' && state.laptop) {
@@ -86,11 +93,26 @@ function commandOf(state: KubectlState, body: Body): Tag | undefined {
 
 function takeTyped(state: KubectlState, { terminal, text, size, files, inherits }: TypeCommand, env: Env): Effect[] {
   const laptop = part('terminal');
+  const context = openLaptop(state, env);
+  return files ? laptop.copyFiles(context, terminal, files) : laptop.type(context, terminal, text, size, inherits);
+}
+
+/** Creates the laptop if necessary, and gives it the files that have been waiting for it. */
+function openLaptop(state: KubectlState, env: Env): LaptopContext {
+  const laptop = part('terminal');
+  const waiting = state.laptop === undefined ? Object.entries(state.savedFiles ?? {}) : [];
   state.laptop ??= laptop.create();
   const context = contextOf(state, env);
+  for (const [path, text] of waiting) laptop.saveFile(context, { path, text });
   if (state.appliedFiles) laptop.keepApplied(context, state.appliedFiles);
   delete state.appliedFiles;
-  return files ? laptop.copyFiles(context, terminal, files) : laptop.type(context, terminal, text, size, inherits);
+  return context;
+}
+
+function save(state: KubectlState, file: SavedFile, env: Env): void {
+  if (!canWait(state, file)) part('terminal').saveFile(openLaptop(state, env), file);
+  const others = Object.entries(state.savedFiles ?? {}).filter(([path]) => path !== file.from);
+  state.savedFiles = Object.fromEntries([...others, [file.path, file.text]]);
 }
 
 const contextOf = ({ laptop, client }: KubectlState, env: Env): LaptopContext => ({

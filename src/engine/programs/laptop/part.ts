@@ -1,4 +1,5 @@
 import type { ActiveFault, Fault, LaptopView, TerminalSize } from '../../../model/cluster.ts';
+import type { SavedFile } from '../../../model/laptop.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
@@ -21,6 +22,8 @@ export interface LaptopPart {
   copyFiles(step: LaptopContext, terminal: string, files: Readonly<Record<string, string>>): Effect[];
   /** Puts what the page has applied into the home directory, so that commands can name those files. */
   keepApplied(step: LaptopContext, files: Readonly<Record<string, readonly object[]>>): void;
+  saveFile(step: LaptopContext, file: SavedFile): void;
+  whyNotSaved(laptop: Laptop, path: string): string | undefined;
   /** What a program at a terminal has waited for: the text with which its editor was left, or a download. */
   bring(step: LaptopContext, terminal: string, what: Outside, reply: unknown): Effect[];
   view(laptop: Laptop): LaptopView;
