@@ -20,6 +20,7 @@ async function chooseDump(page: Page, objects: readonly object[]): Promise<void>
   writeFileSync(file, JSON.stringify(listOf(objects)));
   await page.goto('index.html?seed=1');
   await togglePanel(page, 'editor');
+  await page.getByRole('button', { name: say('editor.openAny') }).click();
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: say('editor.open'), exact: true }).click();
   await (await choosing).setFiles(file);

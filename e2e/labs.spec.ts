@@ -65,8 +65,10 @@ test('the manual’s lab works on another site, and goes on in its next page', {
   await panelOf(page).getByRole('button', { name: 'web.yaml' }).click();
   await panelOf(page)
     .getByRole('textbox', { name: say('editor.manifest') })
-    .fill('edited');
-  await inPanel(page, 'terminal.save').click();
+    .fill('edited\n');
+  await panelOf(page)
+    .getByRole('button', { name: say('editor.save'), exact: true })
+    .click();
   await untilSaved(page, 'edited');
   await typeLine(page, 'wc -c web.yaml');
   await expect(terminalOf(page)).toContainText('7 web.yaml');

@@ -26,8 +26,8 @@ test('a text that cannot be read is refused at its line while the clock stands s
   await manifestEditor(page).fill(text);
   await manifestEditor(page).press('Control+Enter');
   await expect(result(page).getByRole('alert')).toContainText('line 5, column 10: bad indentation');
-  await expect(result(page).getByText(say('editor.unreadable'))).toBeVisible();
-  await button(result(page), say('editor.goTo', { line: 5 })).click();
+  await expect(manifestEditor(page)).toContainText('bad indentation');
+  await button(result(page), say('editor.unreadable', { line: 5 })).click();
   await expect(manifestEditor(page)).toBeFocused();
   await expect.poll(() => keptText(page)).toContain(text);
   expect(await etcd(page).getAttribute('aria-label')).toBe(before);
@@ -45,8 +45,9 @@ test("markup for a name is refused in the API server's words, and the text stays
   });
   await open(page);
   await applyAndAdvance(page, text, 5);
+  await expect(manifestEditor(page)).toContainText(`Pod "${name}" is invalid: metadata.name`);
+  await button(result(page), say('editor.summary', { done: 0, failed: 1 })).click();
   await expect(result(page).getByText(`Pod "${name}" is invalid: metadata.name`)).toBeVisible();
-  await expect(result(page).getByText(say('editor.summary', { done: 0, failed: 1 }))).toBeVisible();
   await expect(result(page).getByRole('button', { name: say('editor.goTo', { line: 4 }), exact: true })).toBeVisible();
   await expect.poll(() => keptText(page)).toContain(text);
   await expect(object(page, 'Pod', /web|<img/)).toHaveCount(0);

@@ -41,6 +41,7 @@ test(
     await page.goto('index.html?speed=10&paused');
 
     await togglePanel(page, 'editor');
+    await button(say('editor.openAny')).click();
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(say('editor.openFolder')).click()]);
     await chooser.setFiles(folder);
     await expect(

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { add } from './acts.ts';
+import { add, applySummary } from './acts.ts';
 import { openTerminal } from './dock.ts';
 import { typeLine } from './free-play.ts';
 import { builtIn, shown } from './lesson-text.ts';
@@ -10,7 +10,7 @@ const COMPOSE = 'services:\n  web:\n    image: nginx\n';
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata: {name: shop}\nspec:\n  containers:\n  - name: shop\n    image: orrery/shop:1.0\n';
 const lessonLink = (page: Page) => page.getByRole('link', { name: say('coach.composeLesson') });
-const apply = (page: Page) => button(page, pattern`^(?!${say('editor.withOptions')})${say('editor.apply')}`);
+const apply = (page: Page) => button(page, pattern`^${say('editor.apply')}$`);
 
 async function write(page: Page, text: string): Promise<void> {
   await page.locator('.cm-content').click();
@@ -27,6 +27,7 @@ test('the editor explains a Compose file, its variables, and a pod that cannot c
   await write(page, POD);
   await apply(page).click();
   const result = page.getByRole('region', { name: say('editor.result') });
+  await button(applySummary(page), /./).click();
   await expect(result).toContainText('Pod shop');
   await write(page, `${POD}    env:\n    - GREETING=Hello\n`);
   await apply(page).click();
@@ -34,6 +35,7 @@ test('the editor explains a Compose file, its variables, and a pod that cannot c
   await write(page, `${POD}    env:\n    - {name: GREETING, value: Hello}\n`);
   await apply(page).click();
   await expect(result).toContainText(shown(say('coach.mistakes.fixedPod')));
+  await button(applySummary(page), /./).click();
   expect(await result.innerText()).not.toContain('@@');
   await result.getByText(say('editor.wholeError')).click();
   expect(await result.innerText()).toContain('@@');

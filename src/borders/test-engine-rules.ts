@@ -120,7 +120,8 @@ function whyWrongAboveEngine({ specifier, target, isType }: Import, folders: rea
 
 function whyWrongInEngine(file: string, { specifier, target, isType }: Import): string | undefined {
   if (target === undefined) {
-    if (specifier === 'immer' || (specifier === 'js-yaml' && file === 'engine/api/yaml.ts')) return undefined;
+    if (specifier === 'immer' || (specifier === 'js-yaml' && /^engine\/api\/yaml(-nodes)?\.ts$/.test(file)))
+      return undefined;
     if (specifier.startsWith('@marcbachmann/cel-js') && file.startsWith('engine/api/kinds/cel/')) return undefined;
     if (
       specifier.startsWith('@noble/hashes/') &&
@@ -129,7 +130,7 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
       return undefined;
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
     if (specifier.startsWith('@jitl/quickjs-') && file.endsWith('/sandbox/quickjs.ts')) return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm, QuickJS in sandbox/quickjs.ts, and no other package: not ${specifier}`;
+    return `the engine imports immer, js-yaml in api/yaml.ts and yaml-nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm, QuickJS in sandbox/quickjs.ts, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.

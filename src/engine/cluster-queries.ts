@@ -251,7 +251,7 @@ export class ClusterQueries {
       const text = /\.(ya?ml|json)$/.test(path) || asked.open.includes(path) ? this.editedFile(path).text : undefined;
       return text === undefined ? [] : { path, text };
     });
-    return part('finding-lines').findingLines(this, files, asked);
+    return files.length === 0 ? [] : part('finding-lines').findingLines(this, files, asked);
   }
 
   /** The text of a file on a node, or in one of its containers. */

@@ -7,7 +7,7 @@ const KEY = 'draft';
 let storage: TestStorage;
 let events: EventTarget;
 
-const openTab = (mostCharacters?: number): Drafts => new Drafts({ key: KEY, work: 'lesson', most: 3, mostCharacters });
+const openTab = (): Drafts => new Drafts({ key: KEY, work: 'lesson', most: 3 });
 const tellTabs = (): boolean => events.dispatchEvent(Object.assign(new Event('storage'), { key: KEY }));
 
 /** What the next visit finds. */
@@ -58,12 +58,12 @@ it('keeps what another tab has set aside, but no text without work in it', () =>
   expect(kept()).toEqual(['exam', 'lecture', 'demo', 'lab']);
 });
 
-it('drops the oldest drafts and those that are too long, but never the newest', () => {
-  const tab = openTab(5);
+it('drops the oldest drafts', () => {
+  const tab = openTab();
   for (const worked of ['a', 'b', 'c', 'a long one']) tab.replace('new', worked);
   expect(kept()).toEqual(['new', 'a long one', 'c', 'b']);
   tab.replace('new', 'd');
-  expect(kept()).toEqual(['new', 'd', 'c', 'b']);
+  expect(kept()).toEqual(['new', 'd', 'a long one', 'c']);
 });
 
 it('loses nothing in a full storage, warns, and catches up when there is room', () => {

@@ -9,8 +9,6 @@ export interface DraftOptions {
   readonly work: Work;
   /** How many other drafts are kept. */
   readonly most: number;
-  /** How long those may be together, apart from the newest, which is kept whatever its length. */
-  readonly mostCharacters?: number;
 }
 
 /**
@@ -92,17 +90,7 @@ export class Drafts {
 
   /** As many of the drafts as are kept beside the latest. */
   private fitting(drafts: readonly string[], latest: string | undefined): string[] {
-    const { most, mostCharacters = Number.POSITIVE_INFINITY } = this.options;
-    let characters = 0;
-    return [...new Set(drafts)]
-      .filter((draft) => draft !== latest && draft.trim() !== '')
-      .filter((draft, i) => {
-        if (i === 0) return true;
-        if (characters + draft.length > mostCharacters) return false;
-        characters += draft.length;
-        return true;
-      })
-      .slice(0, most);
+    return [...new Set(drafts)].filter((draft) => draft !== latest && draft.trim() !== '').slice(0, this.options.most);
   }
 
   private write(latest: string | undefined, others: readonly string[]): boolean {

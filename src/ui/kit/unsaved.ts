@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { mayStore } from './stored.ts';
 
-export type Work = 'run' | 'manifest' | 'lesson' | 'progress' | 'homework' | 'marks' | 'class';
+export type Work = 'run' | 'lesson' | 'progress' | 'homework' | 'marks' | 'class';
 
 export const unsavedWork = createStore<readonly Work[]>(() => []);
 

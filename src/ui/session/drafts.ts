@@ -10,7 +10,9 @@ export interface FileTab {
   readonly text: string;
   /** The text as it was last read from the laptop or saved there. A file that was never saved has none. */
   readonly base?: string;
-  /** The text comes from an example or an object, and the user has not changed it. */
+  /** What the editor has last saved there. If that save is undone, this is the tab's text again. */
+  readonly saved?: string;
+  /** The user has neither changed nor saved the text. */
   readonly isUntouched?: boolean;
 }
 
@@ -49,8 +51,16 @@ const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
 
 function tabsIn(list: unknown): FileTab[] {
   if (!Array.isArray(list)) return [];
-  return list.map(fieldsOf).flatMap(({ path, text, base, isUntouched }): FileTab[] => {
+  return list.map(fieldsOf).flatMap(({ path, text, base, saved, isUntouched }): FileTab[] => {
     if (typeof path !== 'string' || path === '' || typeof text !== 'string') return [];
-    return [{ path, text, ...(typeof base === 'string' && { base }), ...(isUntouched === true && { isUntouched }) }];
+    return [
+      {
+        path,
+        text,
+        ...(typeof base === 'string' && { base }),
+        ...(typeof saved === 'string' && { saved }),
+        ...(isUntouched === true && { isUntouched }),
+      },
+    ];
   });
 }

@@ -103,8 +103,6 @@ export interface View {
   readonly memory?: Memory;
   /** The keyboard is to go to the editor as soon as it is there. */
   readonly toWrite: boolean;
-  /** The editor's text was applied without a remark, and has not changed since. */
-  readonly isApplied: boolean;
   /** Text that a gallery entry, a dropped file or the guide put into the editor; `seq` makes each one new. */
   readonly editorText: { readonly seq: number; readonly text: string; readonly title?: string } | null;
 }
@@ -126,7 +124,6 @@ export const INITIAL_VIEW: View = {
   refusal: null,
   traced: null,
   toWrite: false,
-  isApplied: false,
   editorText: null,
 };
 

@@ -36,7 +36,7 @@ export function correctionOf({ live, text, document, isAsApplied }: Source, repa
     const isRemovable = written !== undefined && hasLastApplied(live);
     return isPartOf(written, valueIn(live, path)) && (valueIn(repaired, path) !== undefined || isRemovable);
   };
-  const isRestart = paths.some((path) => JSON.stringify([path, valueIn(repaired, path)]).includes(RESTART));
+  const isRestart = paths.some((path) => path.includes(RESTART) || valueIn(repaired, [...path, RESTART]) !== undefined);
   if (paths.length === 0 || isRestart || !paths.every(isInFile)) return undefined;
   const wanted = paths.reduce((value, path) => withValue(value, path, valueIn(repaired, path)), document.value);
   const isComplete = paths.every((path) => deepEqual(valueIn(wanted, path), valueIn(repaired, path)));

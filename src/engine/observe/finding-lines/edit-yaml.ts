@@ -3,7 +3,7 @@ import { goYaml } from '../../../model/api/go-yaml.ts';
 import { isObject, type JsonObject } from '../../api/patch/json.ts';
 import { deepEqual } from '../../api/share.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { type Child, nodesOf, type YamlNode } from './yaml-nodes.ts';
+import { type Child, nodesOf, type YamlNode } from '../../api/yaml-nodes.ts';
 
 interface Edit {
   readonly from: number;

@@ -6,10 +6,10 @@ import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
 import type { FindingLine, LineNote, LinesAsked } from '../../../model/protocol/finding-lines.ts';
 import { isObject } from '../../api/patch/json.ts';
+import { childAt, nodesOf } from '../../api/yaml-nodes.ts';
 import { correctionOf, pathsChangedBy, targetOf } from './correction.ts';
 import { type FaultyField, faultyFieldOf } from './fields.ts';
 import { isPartOf, type Path, type Source, sourceOf, valueIn } from './sources.ts';
-import { childAt, nodesOf } from './yaml-nodes.ts';
 
 interface Objects {
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;

@@ -2,12 +2,11 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { compareQuantities, parseQuantity } from '../../../model/api/quantity.ts';
 import { valueAt } from '../../../model/api/unvalidated.ts';
-import { LAST_APPLIED } from '../../../model/dump/written.ts';
+import { lastApplied } from '../../../model/dump/written.ts';
 import type { SavedFile } from '../../../model/laptop.ts';
 import type { LinesAsked } from '../../../model/protocol/finding-lines.ts';
 import { isObject } from '../../api/patch/json.ts';
 import { parseYaml, type YamlDocument } from '../../api/yaml.ts';
-import { lastApplied } from '../../programs/api-client/last-applied.ts';
 
 export type Path = readonly string[];
 
@@ -37,8 +36,7 @@ export function sourceOf(live: KubernetesObject, files: readonly SavedFile[], as
   return document && { live, path: found.path, text, document, isAsApplied: false };
 }
 
-export const hasLastApplied = ({ metadata }: KubernetesObject): boolean =>
-  Boolean(metadata.annotations?.[LAST_APPLIED]);
+export const hasLastApplied = (live: KubernetesObject): boolean => lastApplied(live) !== undefined;
 
 function documentOf({ kind, metadata: { name, namespace } }: KubernetesObject, text: string): YamlDocument | undefined {
   if (!text.includes(name) || !text.includes(kind)) return undefined;
@@ -53,19 +51,10 @@ function documentOf({ kind, metadata: { name, namespace } }: KubernetesObject, t
 /** What Kustomize makes of a file has more in it than the file, so the comparison goes both ways. */
 function isApplied(live: KubernetesObject, written: unknown): boolean {
   if (!hasLastApplied(live)) return isPartOf(written, live);
-  const applied = appliedOf(live);
+  const applied = lastApplied(live);
   if (!isObject(applied) || !isObject(applied.metadata)) return false;
   const { namespace: _, ...metadata } = applied.metadata;
   return isPartOf(written, applied) && isPartOf({ ...applied, metadata }, written);
-}
-
-/** Anybody may write anything into the annotation. */
-function appliedOf(live: KubernetesObject): unknown {
-  try {
-    return lastApplied(live);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Whether all that `part` says is also in `whole`, which may have more fields, and quantities in another form. */

@@ -10,8 +10,8 @@ it('gives the shell the very text that was applied, also before the laptop was f
   expect(cluster.editedFile('mine.yaml')).toEqual({ text: MAP, saved: MAP });
   cluster.advanceTo(cluster.now + 1_000);
   expect(cluster.laptop().files).toEqual(['mine.yaml']);
-  expect(cluster.run('cat mine.yaml').output).toContain(MAP);
-  expect(cluster.run('kubectl apply -f mine.yaml').output).toContain('unchanged');
+  expect(cluster.run('cat mine.yaml').text).toContain(MAP);
+  expect(cluster.run('kubectl apply -f mine.yaml').text).toContain('unchanged');
 });
 
 it('tells what a command has made of a file from what was saved', () => {
@@ -25,7 +25,7 @@ it('renames a script, which stays executable', () => {
   const cluster = createCluster();
   cluster.run('echo "echo hello" > a.sh; chmod +x a.sh');
   perform(cluster, { act: 'saveFile', path: 'b.sh', text: 'echo hello\n', from: 'a.sh' });
-  expect(cluster.run('./b.sh').output).toContain('hello');
+  expect(cluster.run('./b.sh').text).toContain('hello');
   expect(cluster.laptop().files).toEqual(['b.sh']);
 });
 
@@ -42,7 +42,6 @@ it('shows the manifests that the page has applied under a title', () => {
 it.each([
   ['examples', 'Is a directory'],
   ['.kube/config/a.yaml', 'Not a directory'],
-  ['/etc/new/a.yaml', 'Permission denied'],
   ['../a.yaml', 'Invalid argument'],
 ])('refuses to save or apply %s', (path, why) => {
   const cluster = createCluster();

@@ -10,8 +10,15 @@ import { editorStore } from './editor-store.ts';
 import { outlineStore } from './outline.ts';
 import { TEXT } from './text.ts';
 
-/** While it is pressed, the Apps view also shows the objects of the text. Applying the text ends that. */
-export function PreviewButton(): ReactNode {
+interface Preview {
+  readonly isOn: boolean;
+  /** Why objects would be refused. */
+  readonly refusals: readonly string[];
+  toggle(): void;
+}
+
+/** While it is on, the Apps view also shows the objects of the text. Applying the text ends that. */
+export function usePreview(): Preview {
   const session = useSession();
   const store = editorStore(session);
   const isApps = useView((state) => state.address === 'apps');
@@ -24,21 +31,23 @@ export function PreviewButton(): ReactNode {
     session.view.setState({ preview: changed.flatMap(({ object }) => object ?? []) });
   }, [session, results]);
   useEffect(() => (isOn ? () => session.view.setState({ preview: undefined }) : undefined), [session, isOn]);
-  const refused = results?.filter(({ verb }) => verb === 'failed') ?? [];
+  const refusals = results?.flatMap(({ verb, status }) => (verb === 'failed' ? (status?.message ?? '') : [])) ?? [];
   const toggle = (): void => {
     store.setState({ isPreviewing: !isOn });
     if (!isOn) openView(session, 'apps');
   };
-  return (
-    <>
-      <Button small aria-pressed={isOn} onClick={toggle}>
-        {isOn ? TEXT.endPreview : TEXT.preview}
-      </Button>
-      {refused.length > 0 && (
-        <span role="status" className={styles.problem}>
-          {TEXT.notPreviewed(refused.length, refused[0]?.status?.message ?? '')}
-        </span>
-      )}
-    </>
-  );
+  return { isOn, refusals, toggle };
 }
+
+export const PreviewButton = ({ isOn, toggle }: Preview): ReactNode => (
+  <Button aria-pressed={isOn} onClick={toggle}>
+    {isOn ? TEXT.endPreview : TEXT.preview}
+  </Button>
+);
+
+export const PreviewNote = ({ refusals }: Preview): ReactNode =>
+  refusals.length > 0 && (
+    <p role="status" className={styles.note} data-tone="bad">
+      {TEXT.notPreviewed(refusals.length, refusals[0] ?? '')}
+    </p>
+  );

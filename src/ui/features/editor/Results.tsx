@@ -1,103 +1,114 @@
-import { useEffect, useState } from 'react';
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
-import { mistakeOf } from '../../../model/text/common-mistakes.ts';
-import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
-import { Icon } from '../../kit/icons.tsx';
+import { useOutside } from '../../kit/use-outside.ts';
+import type { InputResult } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import { selectObject } from '../../session/view.ts';
-import { Coach } from '../coach/Coach.tsx';
-import styles from './Editor.module.css';
+import editor from './Editor.module.css';
 import { editorStore, withoutDiff } from './editor-store.ts';
+import styles from './Results.module.css';
 import { TEXT } from './text.ts';
 
-/** A missing definition or namespace, and an object that needs a server-side apply. */
-const HELPED_BY_IMPORT =
-  /no matches for kind "\w+" in version "\w+[\w-]*\.|^namespaces ".*" not found|annotations: Too long/;
+interface SummaryProps {
+  readonly outcome: InputResult;
+  goTo(line: number): void;
+}
 
-/** What came of the last apply, object by object. */
-export function Results({ goTo, onImport }: { goTo(line: number): void; onImport(): void }) {
-  const session = useSession();
-  const outcome = useStore(editorStore(session), (state) => state.outcome);
-  const isApplying = useStore(editorStore(session), (state) => state.isApplying);
+/** What came of an apply, in a few words. Pressing them lists the objects, or goes to the line that cannot be read. */
+export function ResultSummary({ outcome: { results, lines, error }, goTo }: SummaryProps): ReactNode {
+  const line = error?.line;
+  if (results !== undefined) return <Objects results={results} lines={lines} goTo={goTo} />;
   return (
-    <section aria-label={TEXT.result} className={styles.results}>
-      {isApplying && <Waiting />}
-      {outcome?.error !== undefined && (
-        <div role="alert" className={styles.refusal}>
-          <Icon name="warning" size={14} />
-          <div>
-            {outcome.error.message}{' '}
-            {outcome.error.line !== undefined && (
-              <>
-                <LineButton line={outcome.error.line} goTo={goTo} />
-                <p>{TEXT.unreadable}</p>
-              </>
-            )}
-          </div>
-        </div>
+    <div role={line === undefined ? undefined : 'alert'} className={styles.result}>
+      {line !== undefined && (
+        <button
+          type="button"
+          className={styles.summary}
+          data-tone="bad"
+          title={TEXT.goTo(line)}
+          onClick={() => goTo(line)}
+        >
+          {TEXT.unreadable(line)}
+          <span className="visually-hidden"> {error?.message}</span>
+        </button>
       )}
-      {outcome?.results !== undefined && (
-        <>
-          <p role="status" className={styles.summary}>
-            {summary(outcome.results)}
-          </p>
-          {outcome.results.some(({ status }) => HELPED_BY_IMPORT.test(status?.message ?? '')) && (
-            <Button small onClick={onImport}>
-              {TEXT.assume}
-            </Button>
-          )}
-          <ResultLists results={outcome.results} lines={outcome.lines} goTo={goTo} />
-        </>
-      )}
-    </section>
+    </div>
   );
+}
+
+interface ObjectsProps {
+  readonly results: readonly ApplyResult[];
+  readonly lines: readonly number[] | undefined;
+  goTo(line: number): void;
 }
 
 /** Refused objects come first, then those with warnings, then those that have changed. */
 const rankOf = ({ verb, warnings = [] }: ApplyResult): number =>
-  verb === 'failed' ? 0 : warnings.length > 0 ? 1 : verb === 'unchanged' ? UNCHANGED : 2;
-const UNCHANGED = 3;
+  verb === 'failed' ? 0 : warnings.length > 0 ? 1 : verb === 'unchanged' ? 3 : 2;
 
-interface ResultListsProps {
-  readonly results: readonly ApplyResult[];
-  readonly lines: readonly (number | undefined)[] | undefined;
-  goTo(line: number): void;
-}
-
-/** The unchanged objects are folded, unless there is only one object. */
-function ResultLists({ results, lines, goTo }: ResultListsProps) {
+function Objects({ results, lines, goTo }: ObjectsProps): ReactNode {
+  /** While the list is open: how high it may be. */
+  const [room, setRoom] = useState<number>();
+  const root = useRef<HTMLDivElement>(null);
+  useOutside(root, room !== undefined, () => setRoom(undefined));
   const rows = results.map((result, i) => ({ result, i, rank: rankOf(result) })).sort((a, b) => a.rank - b.rank);
-  const folded = rows.length > 1 ? rows.filter(({ rank }) => rank === UNCHANGED) : [];
-  const list = (some: typeof rows) => (
-    <ul className={styles.resultList}>
-      {some.map(({ result, i }) => (
-        <li key={i}>
-          <Result result={result} line={lines?.[i]} goTo={goTo} />
-        </li>
-      ))}
-    </ul>
-  );
+  const failed = rows.filter(({ rank }) => rank === 0).length;
+  const summary = TEXT.summary(results.length - failed, failed);
+  const toggle = (): void => setRoom(room === undefined ? roomAbove(root.current) : undefined);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || room === undefined) return;
+    event.stopPropagation();
+    setRoom(undefined);
+    root.current?.querySelector('button')?.focus();
+  };
+  const leaveFor = (line: number): void => {
+    setRoom(undefined);
+    goTo(line);
+  };
   return (
-    <>
-      {list(rows.slice(0, rows.length - folded.length))}
-      {folded.length > 0 && (
-        <details className={styles.folded}>
-          <summary>{TEXT.unchanged(folded.length)}</summary>
-          {list(folded)}
-        </details>
+    <div ref={root} className={styles.result} onKeyDownCapture={onKeyDown}>
+      <p role="status" className={styles.status}>
+        <button
+          type="button"
+          className={styles.summary}
+          data-tone={['bad', 'warn'][rows[0]?.rank ?? 2]}
+          title={summary}
+          aria-expanded={room !== undefined}
+          onClick={toggle}
+        >
+          {summary}
+        </button>
+      </p>
+      {room !== undefined && (
+        <div className={styles.details} style={{ '--room': `${room}px` } as CSSProperties}>
+          <ul className={styles.list}>
+            {rows.map(({ result, i }) => (
+              <li key={i}>
+                <Result result={result} line={lines?.[i]} goTo={leaveFor} />
+              </li>
+            ))}
+          </ul>
+        </div>
       )}
-    </>
+    </div>
   );
 }
 
+/** The pane cuts off whatever is higher than the editor. */
+function roomAbove(element: HTMLElement | null): number {
+  const top = element?.closest(`.${editor.editor}`)?.getBoundingClientRect().top ?? 0;
+  return (element?.getBoundingClientRect().top ?? 0) - top - MARGIN_PX;
+}
+
+const MARGIN_PX = 24;
 const PATIENCE_MS = 500;
 
 /** Only a lesson or a large cluster keeps the answer waiting for the clock. Elsewhere it comes before this shows. */
-function Waiting() {
+export function Waiting(): ReactNode {
   const session = useSession();
   const isPaused = usePlayback((state) => !state.playing && state.rate === 0);
   const hasNext = useStore(editorStore(session), (state) => state.next !== undefined);
@@ -108,74 +119,73 @@ function Waiting() {
     const timer = setTimeout(() => setLate(true), PATIENCE_MS);
     return () => clearTimeout(timer);
   }, []);
-  if (!isLate) return null;
+  if (!isLate || !(isPaused || isTelling || hasNext)) return null;
   return (
-    <>
+    <div className={editor.note}>
       <p role="status">
-        {isPaused ? TEXT.paused : TEXT.applying} {!isPaused && isTelling && TEXT.telling} {hasNext && TEXT.next}
+        {isPaused ? TEXT.paused : isTelling && TEXT.telling} {hasNext && TEXT.next}
       </p>
       {(isPaused || isTelling) && (
         <Button small onClick={() => (isPaused ? source.play() : source.runUntilIdle())}>
           {isPaused ? TEXT.play : TEXT.skip}
         </Button>
       )}
-    </>
+    </div>
   );
 }
 
-function Result({
-  result: { object, verb, status, warnings = [] },
-  line,
-  goTo,
-}: {
+interface ResultProps {
   readonly result: ApplyResult;
   readonly line: number | undefined;
   goTo(line: number): void;
-}) {
+}
+
+function Result({ result: { object, verb, status, warnings = [] }, line, goTo }: ResultProps): ReactNode {
   const session = useSession();
   const details = status?.details as { readonly kind?: string; readonly name?: string } | undefined;
-  const name = object?.metadata?.name ?? details?.name;
-  const kind = object?.kind ?? details?.kind;
+  const title = [object?.kind ?? details?.kind, object?.metadata?.name ?? details?.name].join(' ');
   const isFailed = verb === 'failed';
   return (
     <>
-      <div className={styles.resultHead}>
-        <Badge tone={isFailed ? 'bad' : verb === 'unchanged' ? 'neutral' : 'good'}>
-          <Icon name={isFailed ? 'cross' : 'check'} size={12} /> {TEXT.verbs[verb]}
-        </Badge>
+      <div className={styles.head}>
         {object !== undefined && !isFailed ? (
           <button
             type="button"
             className={styles.object}
+            title={title}
             onClick={() =>
               selectObject(session, keyOf(object.kind, object.metadata.namespace, object.metadata.name ?? ''))
             }
           >
-            {kind} {name}
+            {title}
           </button>
         ) : (
-          <span className={styles.object}>
-            {kind} {name}
-          </span>
+          <span className={styles.object}>{title}</span>
         )}
-        {line !== undefined && <LineButton line={line} goTo={goTo} />}
+        <span className={styles.verb} data-verb={verb}>
+          {TEXT.verbs[verb]}
+        </span>
+        {line !== undefined && (
+          <button type="button" className={styles.line} aria-label={TEXT.goTo(line)} onClick={() => goTo(line)}>
+            {TEXT.line(line)}
+          </button>
+        )}
       </div>
       {isFailed && <Refusal message={status?.message} />}
       {warnings.map((warning) => (
         <p key={warning} className={styles.warning}>
-          <Icon name="warning" size={13} /> {TEXT.warning}: {warning}
+          {TEXT.warning}: {warning}
         </p>
       ))}
     </>
   );
 }
 
-/** Plain words come first. The end of a long error is there on request. */
-function Refusal({ message = '' }: { readonly message?: string }) {
+/** The end of a long error is there on request. */
+function Refusal({ message = '' }: { readonly message?: string }): ReactNode {
   const brief = withoutDiff(message);
   return (
     <>
-      <Coach advice={mistakeOf(message)} />
       <p className={styles.sentence}>{brief}</p>
       {brief !== message && (
         <details className={styles.whole}>
@@ -185,17 +195,4 @@ function Refusal({ message = '' }: { readonly message?: string }) {
       )}
     </>
   );
-}
-
-function LineButton({ line, goTo }: { readonly line: number; goTo(line: number): void }) {
-  return (
-    <button type="button" className={styles.line} aria-label={TEXT.goTo(line)} onClick={() => goTo(line)}>
-      {TEXT.line(line)}
-    </button>
-  );
-}
-
-function summary(results: readonly ApplyResult[]): string {
-  const failed = results.filter(({ verb }) => verb === 'failed').length;
-  return TEXT.summary(results.length - failed, failed);
 }

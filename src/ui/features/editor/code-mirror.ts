@@ -1,8 +1,8 @@
 import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
-import { bracketMatching, foldGutter, foldKeymap, indentOnInput } from '@codemirror/language';
-import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import { EditorState, type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
+import { bracketMatching, foldKeymap, indentOnInput } from '@codemirror/language';
+import { type Diagnostic, lintKeymap, setDiagnostics } from '@codemirror/lint';
+import { Compartment, EditorState, type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
 import {
   Decoration,
   type DecorationSet,
@@ -18,8 +18,9 @@ import {
 } from '@codemirror/view';
 import { TOUCH } from '../../kit/use-media.ts';
 import type { Session } from '../../session/session.ts';
-import { colours, plainGutter, theme } from './colours.ts';
+import { beginnerTheme, colours, theme } from './colours.ts';
 import { editorStore, type Remark } from './editor-store.ts';
+import type { FileKind } from './file-kinds.ts';
 import { completeLesson, lessonChecker } from './lesson-help.ts';
 import { linking } from './linking.ts';
 import { breakLine, completeManifest, fieldPanel } from './manifest-help.ts';
@@ -32,8 +33,12 @@ import { wrapping } from './wrapping.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
 
 interface Hooks {
+  /** YAML, unless it says otherwise. */
+  readonly kind?: FileKind;
+  readonly label?: string;
   apply(): void;
-  changed(): void;
+  save?(): void;
+  changed(state: EditorState): void;
   /** For a file of a lesson. There Tab indents, as a beginner expects, and long lines wrap. */
   readonly beginner?: { readonly label: string; readonly placeholder: string; readonly keys: string };
   /** What an empty editor says, if that is not the usual invitation. */
@@ -50,7 +55,7 @@ export function openEditor(state: EditorState, inside: HTMLElement): EditorView 
   return new EditorView({ state, parent: root, root });
 }
 
-/** A YAML editor's state: everything but the page around it. */
+/** An editor's state: everything but the page around it. */
 export function newEditorState(session: Session, doc: string, hooks: Hooks): EditorState {
   return EditorState.create({ doc, extensions: extensions(session, hooks) });
 }
@@ -63,13 +68,14 @@ export function newLessonState(doc: string, label: string, changed: (state: Edit
       wrapping,
       keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
       autocompletion({ override: [completeLesson], icons: false }),
+      yaml,
       basics(label),
       EditorView.updateListener.of((update) => (update.docChanged || update.selectionSet) && changed(update.state)),
     ],
   });
 }
 
-/** Shows what was said about lines: underlined, in the gutter, and unless `isBrief` as a line of its own below. */
+/** Shows what was said about lines: underlined, and unless `isBrief` as a line of its own below. */
 export function markLines(view: EditorView, remarks: readonly Remark[], isBrief = false): void {
   const { doc } = view.state;
   view.dispatch(
@@ -105,19 +111,30 @@ export function replaceText(session: Session, view: EditorView, text: string): v
 /** After Escape, Tab leaves the editor for this long, or until another key is pressed. */
 const TAB_LEAVES_MS = 60_000;
 
-function extensions(session: Session, { apply, changed, beginner, emptyText, more = [] }: Hooks): Extension {
-  const applyKey = {
-    key: 'Mod-Enter',
-    run: () => {
-      apply();
-      return true;
-    },
+function extensions(session: Session, hooks: Hooks): Extension {
+  const { kind = 'yaml', label, apply, save, changed, beginner, emptyText } = hooks;
+  const doing = (act: () => void) => (): boolean => {
+    act();
+    return true;
   };
+  const saveKey = save ? [{ key: 'Mod-s', run: doing(save) }] : [];
+  return [
+    keymap.of([{ key: 'Mod-Enter', run: doing(apply) }, ...saveKey]),
+    kind === 'yaml' ? manifestHelp(session, hooks) : otherColours(kind),
+    placeholder(beginner?.placeholder ?? emptyText ?? TEXT.placeholder),
+    basics(beginner?.label ?? label ?? TEXT.manifest),
+    EditorView.updateListener.of((update) => {
+      if (update.docChanged) changed(update.state);
+    }),
+  ];
+}
+
+function manifestHelp(session: Session, { beginner, more = [] }: Hooks): Extension {
   return [
     beginner
       ? [
           wrapping,
-          plainGutter,
+          beginnerTheme,
           keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
           keysForTouch(session),
         ]
@@ -126,18 +143,28 @@ function extensions(session: Session, { apply, changed, beginner, emptyText, mor
     more,
     lessonChecker(session),
     fieldPanel(session, beginner?.keys ?? TEXT.fields.keys),
-    selectorCounts(session),
+    selectorCounts(session, beginner !== undefined),
     subtitles,
     linking(session),
     operatorCode(session),
-    placeholder(beginner?.placeholder ?? emptyText ?? TEXT.placeholder),
-    keymap.of([applyKey]),
-    basics(beginner?.label ?? TEXT.manifest),
-    beginner ? [] : [foldGutter(), lintGutter()],
-    EditorView.updateListener.of((update) => {
-      if (update.docChanged) changed();
-    }),
+    yaml,
   ];
+}
+
+const yaml: Extension = [yamlSyntax, colours, keymap.of([{ key: 'Enter', run: breakLine }])];
+
+/** They are loaded with the first such file. Without them the editor still works. */
+function otherColours(kind: Exclude<FileKind, 'yaml'>): Extension {
+  const loaded = new Compartment();
+  const loader = ViewPlugin.define((view) => {
+    if (kind !== 'text')
+      import('./other-colours.ts').then(
+        ({ COLOURS }) => view.dispatch({ effects: loaded.reconfigure(COLOURS[kind]) }),
+        () => {},
+      );
+    return {};
+  });
+  return [loaded.of([]), loader];
 }
 
 /** Only a touch screen loads them. Without them the editor still works. */
@@ -169,18 +196,9 @@ function basics(label: string): Extension {
     indentOnInput(),
     bracketMatching(),
     highlightActiveLine(),
-    yamlSyntax,
-    colours,
     remarkLines,
     theme,
-    keymap.of([
-      { key: 'Enter', run: breakLine },
-      ...defaultKeymap,
-      ...historyKeymap,
-      ...foldKeymap,
-      ...lintKeymap,
-      leaveKey,
-    ]),
+    keymap.of([...defaultKeymap, ...historyKeymap, ...foldKeymap, ...lintKeymap, leaveKey]),
     EditorState.tabSize.of(2),
     EditorView.contentAttributes.of({ 'aria-label': label, spellcheck: 'false', tabindex: '0' }),
   ];

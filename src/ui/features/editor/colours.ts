@@ -62,7 +62,7 @@ export const theme = EditorView.theme({
     height: '100%',
     color: 'var(--ink)',
     backgroundColor: 'var(--surface)',
-    fontSize: 'var(--text-code, var(--text-m))',
+    fontSize: 'var(--text-code, var(--text-s))',
   },
   '&.cm-focused': { outline: 'none' },
   // An outline would lie below the gutter and the panel.
@@ -71,23 +71,29 @@ export const theme = EditorView.theme({
     position: 'absolute',
     zIndex: '250',
     inset: '0',
-    border: '2px solid var(--focus)',
+    border: '1px solid var(--brand-line)',
     pointerEvents: 'none',
   },
   '.cm-scroller': {
     fontFamily: 'var(--mono)',
-    lineHeight: 'var(--code-line-height, 1.5)',
+    fontVariantLigatures: 'none',
+    lineHeight: '1.5',
     containerType: 'inline-size',
   },
-  '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-content': { padding: 'var(--space-2) 0', caretColor: 'var(--ink)' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)' },
-  '.cm-gutters': {
-    backgroundColor: 'var(--surface-sunken)',
-    color: 'var(--ink-faint)',
-    borderRight: '1px solid var(--line)',
+  '.cm-gutters.cm-gutters-before': { backgroundColor: 'var(--surface)', color: 'var(--ink-faint)', border: '0' },
+  '.cm-lineNumbers .cm-gutterElement': {
+    minWidth: '2.875rem',
+    padding: '0 0.625rem 0 var(--space-2)',
+    fontSize: 'var(--text-xs)',
+    lineHeight: 'calc(1.5 * var(--text-code, var(--text-s)))',
   },
-  '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--brand) 6%, transparent)' },
-  '.cm-activeLineGutter': { backgroundColor: 'var(--surface-hover)', color: 'var(--ink)' },
+  '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'transparent' },
+  '&.cm-focused :where(.cm-activeLine, .cm-activeLineGutter):where(:not(.culprit, .evidence, .marked, .linked))': {
+    backgroundColor: 'color-mix(in srgb, var(--brand) 6%, transparent)',
+  },
+  '&.cm-focused .cm-activeLineGutter': { color: 'var(--ink)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     backgroundColor: 'color-mix(in srgb, var(--brand) 24%, transparent)',
   },
@@ -108,18 +114,20 @@ export const theme = EditorView.theme({
   '.cm-completionDetail': { float: 'right', marginLeft: '2em', font: 'var(--text-s) / 1.3 var(--font)' },
   '.cm-tooltip.cm-completionInfo': { font: 'var(--text-s) / 1.45 var(--font)' },
   '.cm-panels, .cm-panels-bottom': { backgroundColor: 'var(--surface)', borderColor: 'var(--line)', zIndex: 'auto' },
+  // The help for the field under the cursor takes room only while it is used.
+  '&:not(.cm-focused) .cm-panels': { display: 'none' },
   // It has a fixed height, so that the text above it does not jump as the cursor moves.
   '.field': {
     boxSizing: 'content-box',
     height: '2.8em',
-    padding: '0.25rem 0.875rem',
+    padding: 'var(--space-1) var(--space-4)',
     overflow: 'hidden',
     alignContent: 'center',
     color: 'var(--ink-soft)',
-    font: 'var(--text-s) / 1.4 var(--font)',
+    font: 'var(--text-xs) / 1.4 var(--font)',
   },
   '.field b': { marginRight: '0.5em', color: 'var(--ink)', fontFamily: 'var(--mono)', fontWeight: '600' },
-  '.cm-line[data-count]::after': {
+  '.cm-line[data-count]:not([data-note])::after': {
     content: 'attr(data-count)',
     float: 'right',
     position: 'sticky',
@@ -128,16 +136,38 @@ export const theme = EditorView.theme({
     margin: '0 var(--space-2) -0.5em 0',
     textIndent: '0',
     color: 'var(--focus)',
-    font: '550 var(--text-s) / 1.65 var(--font)',
+    font: 'var(--weight-medium) var(--text-xs) / 1.6 var(--font)',
   },
   // At the edge of a narrow editor, the count would lie over its line.
   '@container (width < 30rem)': {
-    '.cm-line[data-count]::after': { float: 'none', display: 'inline-block', position: 'static', margin: '0 0 0 1em' },
+    '.cm-line[data-count]:not([data-note])::after': {
+      float: 'none',
+      display: 'inline-block',
+      position: 'static',
+      margin: '0 0 0 1em',
+    },
   },
-  '.key': { color: 'var(--focus)' },
+  // The tint is transparent, because the selection is drawn below the lines.
+  '.culprit': { '--tone': 'var(--bad)' },
+  '.evidence': { '--tone': 'var(--focus)' },
+  '.culprit, .evidence': { backgroundColor: 'color-mix(in srgb, var(--tone) 9%, transparent)' },
+  '.cm-gutterElement:is(.culprit, .evidence)': { color: 'var(--ink-soft)' },
+  // It stays in sight at the end of a long line.
+  '.cm-line[data-note]::after': {
+    content: 'attr(data-note)',
+    position: 'sticky',
+    right: '0',
+    display: 'inline-block',
+    padding: '0 var(--space-2) 0 var(--space-3)',
+    backgroundColor: 'color-mix(in srgb, var(--tone) 9%, var(--surface))',
+    color: 'var(--tone)',
+    font: 'var(--weight-strong) var(--text-xs) / 1.4 var(--font)',
+    textIndent: '0',
+  },
+  '.key, .keyword': { color: 'var(--focus)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },
   '.string': { color: 'var(--ink-green)' },
-  '.number': { color: 'var(--ink-orange)' },
+  '.number': { color: 'var(--ink-green)' },
   '.special': { color: 'var(--ink-violet)' },
   // What was said of the line above it. It wraps within the visible width, however long the lines beside it are.
   '.remark': {
@@ -168,12 +198,9 @@ export const theme = EditorView.theme({
   '.warning': { backgroundColor: 'var(--warn-surface)', color: 'var(--warn)' },
 });
 
-/** Only the numbers of the lines, on the ground of the text. */
-export const plainGutter = EditorView.theme({
-  // A lesson's editor is small, so the help for the field under the cursor takes room only while it is used.
-  '&:not(.cm-focused) .cm-panels': { display: 'none' },
+/** A lesson's editor is small, and on a phone it has no room for the help below the text. */
+export const beginnerTheme = EditorView.theme({
   '@media (max-width: 599px)': { '.field': { display: 'none' } },
-  '&.cm-editor .cm-gutters': { paddingLeft: 'var(--space-2)', backgroundColor: 'var(--surface)', borderRight: '0' },
-  '&.cm-editor .cm-lineNumbers .cm-gutterElement': { paddingRight: 'var(--space-2)' },
-  '&.cm-editor .cm-activeLineGutter': { backgroundColor: 'transparent' },
+  '&.cm-editor .cm-content': { padding: 'var(--space-1) 0' },
+  '&.cm-editor .cm-lineNumbers .cm-gutterElement': { minWidth: '0', paddingRight: 'var(--space-2)' },
 });

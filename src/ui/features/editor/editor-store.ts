@@ -5,6 +5,7 @@ import { lessonSupport } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
+import { noteSaving, saveText, tabAt } from './laptop-files.ts';
 import { TEXT } from './text.ts';
 
 /** One thing to say about one line of the text. */
@@ -16,27 +17,28 @@ export interface Remark {
   readonly message: string;
 }
 
+/** A text to save as a file of the laptop, and to apply. */
+export interface Manifest {
+  readonly text: string;
+  readonly path: string;
+  readonly namespace?: string;
+}
+
 interface EditorStore {
-  readonly pane: 'examples' | 'result';
   /** The text is a lesson: it is played, not applied. */
   readonly isLesson?: boolean;
   readonly isApplying: boolean;
   readonly isPreviewing?: boolean;
   /** What was asked for meanwhile: applied as soon as the present apply is answered. */
-  readonly next?: { readonly text: string; readonly title?: string };
+  readonly next?: Manifest;
+  /** What the outcome and the remarks are about. */
+  readonly applied?: Manifest;
   readonly outcome?: InputResult;
-  /** Of the last apply, to be shown at their lines; `seq` makes each set new. */
+  /** To be shown at their lines. */
   readonly remarks: readonly Remark[];
-  readonly seq: number;
-  /** What the user had written before an example or a file took its place. */
-  readonly replaced?: string;
-  /** A file that could not be opened: why. */
-  readonly problem?: string;
 }
 
-export const editorStore = perSession(() =>
-  createImmerStore<EditorStore>({ pane: 'examples', isApplying: false, remarks: [], seq: 0 }),
-);
+export const editorStore = perSession(() => createImmerStore<EditorStore>({ isApplying: false, remarks: [] }));
 
 interface Applies {
   /** Grows with every apply: only of the newest it is said what came of it. */
@@ -49,29 +51,36 @@ const appliesOf = perSession((): Applies => ({ asked: 0, askedIn: '' }));
 
 const shownPlace = (mirror: Mirror): string => `${mirror.run} ${mirror.branch}`;
 
+export function applyTab(session: Session, path: string): void {
+  const { text = '' } = tabAt(session, path) ?? {};
+  if (editorStore(session).getState().isLesson) void lessonSupport()?.play(session, text);
+  else void applyText(session, { text, path });
+}
+
 /**
  * Hands the text to kubectl, one after the other; it stays in the editor whatever comes of it. An apply that waits for
  * its answer in another branch, or after the moment that is shown, holds up nothing here.
  */
-export async function applyText(session: Session, text: string, title?: string): Promise<void> {
+export async function applyText(session: Session, manifest: Manifest): Promise<void> {
+  const { text, path, namespace } = manifest;
   const applies = appliesOf(session);
-  if (editorStore(session).getState().isLesson) return lessonSupport()?.play(session, text);
   if (
     editorStore(session).getState().isApplying &&
     applies.askedIn === shownPlace(session.mirror) &&
     !isInPast(session)
   ) {
-    editorStore(session).setState({ next: { text, title } });
+    editorStore(session).setState({ next: manifest });
     return;
   }
   if (text.trim() === '') {
+    editorStore(session).setState({ applied: manifest });
     showOutcome(session, { error: { message: TEXT.nothing } });
     return;
   }
   editorStore(session).setState({
     isApplying: true,
     isPreviewing: false,
-    pane: 'result',
+    applied: manifest,
     outcome: undefined,
     remarks: [],
     next: undefined,
@@ -79,26 +88,21 @@ export async function applyText(session: Session, text: string, title?: string):
   const turn = ++applies.asked;
   applies.askedIn = shownPlace(session.mirror);
   const { run } = session.mirror;
-  const outcome = await session.source.input({ act: 'apply', text, title });
+  noteSaving(session, path, text);
+  const outcome = await session.source.input({ act: 'apply', text, path, ...(namespace && { namespace }) });
+  // A text that cannot be read is no apply, but it is saved all the same.
+  if (outcome.error?.line !== undefined && session.mirror.run === run) void saveText(session, path, text);
   if (turn !== applies.asked) return;
   showOutcome(session, outcome);
-  session.view.setState({ isApplied: outcome.error === undefined && remarksOf(outcome).length === 0 });
   const { next } = editorStore(session).getState();
   if (next === undefined) return;
   editorStore(session).setState({ next: undefined });
   // It was meant for the cluster of that time.
-  if (session.mirror.run === run) await applyText(session, next.text, next.title);
+  if (session.mirror.run === run) await applyText(session, next);
 }
 
-/** Shows what came of an apply beside the editor's text. */
-export function showOutcome(session: Session, outcome: InputResult): void {
-  editorStore(session).setState(({ seq }) => ({
-    isApplying: false,
-    pane: 'result',
-    outcome,
-    remarks: remarksOf(outcome),
-    seq: seq + 1,
-  }));
+function showOutcome(session: Session, outcome: InputResult): void {
+  editorStore(session).setState({ isApplying: false, outcome, remarks: remarksOf(outcome) });
 }
 
 /** The API server follows a refused change of a pod with the fields that may change, and with a diff in JSON. */

@@ -36,9 +36,9 @@ it('applies what is asked for meanwhile as soon as the first is answered, the ne
     return new Promise((resolve) => answers.push(resolve));
   };
   const session = createTestSession({ input });
-  const done = applyText(session, 'one');
-  await applyText(session, 'two');
-  await applyText(session, 'three');
+  const done = applyText(session, { text: 'one', path: 'a.yaml' });
+  await applyText(session, { text: 'two', path: 'a.yaml' });
+  await applyText(session, { text: 'three', path: 'a.yaml' });
   expect(asked).toEqual(['one']);
   answers[0]?.({});
   await Promise.resolve();
@@ -52,9 +52,9 @@ it('applies what is asked for meanwhile as soon as the first is answered, the ne
 it('does not wait in the past for an answer that comes later', async () => {
   const answers: ((result: InputResult) => void)[] = [];
   const session = createTestSession({ input: () => new Promise((resolve) => answers.push(resolve)) });
-  const first = applyText(session, 'one');
+  const first = applyText(session, { text: 'one', path: 'a.yaml' });
   session.playback.setState({ frameNow: 1, newest: 5 });
-  const second = applyText(session, 'two');
+  const second = applyText(session, { text: 'two', path: 'a.yaml' });
   expect(answers).toHaveLength(2);
   answers[1]?.({ results: [] });
   await second;

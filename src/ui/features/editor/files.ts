@@ -12,18 +12,17 @@ import { openEditorWith } from '../../session/view.ts';
 import { isComposeText } from '../coach/compose.ts';
 import { type FoundFile, openImport, repositoryOf, withProgress } from '../import/open.ts';
 import { loadRunText } from '../runs/runs.ts';
-import { editorStore } from './editor-store.ts';
 import { chosenFiles, droppedFiles } from './folders.ts';
+import { laptopStore } from './laptop-files.ts';
 import { TEXT } from './text.ts';
 
 /** A saved run holds several applies. */
 const MOST_RUN_BYTES = 8 * MOST_FILE_BYTES;
 
-/** Text into the editor, which is shown. */
+/** Shows a text in the editor, in a tab of its own. */
 export function openText(session: Session, text: string, title?: string): void {
-  editorStore(session).setState({ problem: undefined });
+  laptopStore(session).setState({ problem: undefined });
   openEditorWith(session, text, title);
-  showTool(session, 'editor');
 }
 
 /** Opens the files of a file input, which may be those of a folder. */
@@ -84,7 +83,7 @@ async function mark(session: Session, found: readonly FoundFile[]): Promise<void
 }
 
 function refuse(session: Session, problem: string): void {
-  editorStore(session).setState({ problem });
+  laptopStore(session).setState({ problem });
   showTool(session, 'editor');
 }
 

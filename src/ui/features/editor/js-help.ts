@@ -14,6 +14,7 @@ import { remarks } from './js-remarks.ts';
 import { skeletons } from './js-skeletons.ts';
 import { TEXT } from './js-text.ts';
 import { definitionsOf, typeName } from './manifest-help.ts';
+import { JS_LOOKS } from './other-colours.ts';
 import { outlineStore } from './outline.ts';
 import { rememberLast } from './remember-last.ts';
 
@@ -34,14 +35,10 @@ export const javaScript = (session: Session): Extension => [
 const blockAt = ({ doc }: EditorState, at: number): Block | undefined =>
   blocksIn(doc.toString()).find(({ from, to }) => from <= at && at <= to);
 
-/** By the names of the grammar's nodes. A keyword's node is named as it is spelt. */
-const LOOKS: readonly (readonly [RegExp, Decoration])[] = Object.entries({
-  comment: /Comment$/,
-  string: /^(String|TemplateString|RegExp)$/,
-  number: /^(Number|BooleanLiteral|null)$/,
-  key: /^PropertyDefinition$/,
-  keyword: /^[a-z]+$/,
-}).map(([look, names]) => [names, Decoration.mark({ class: `js-${look}` })]);
+const LOOKS: readonly (readonly [RegExp, Decoration])[] = Object.entries(JS_LOOKS).map(([look, names]) => [
+  names,
+  Decoration.mark({ class: `js-${look}` }),
+]);
 
 /** Where lines wrap, the rest of a line stands below its beginning. */
 function codeLine(text: string): Decoration {

@@ -28,10 +28,9 @@ export function podsFor({ mirror, view }: Session, { namespace, labels }: Select
   return { all: [...new Set([...shown, ...matching])], matching };
 }
 
-function counts(session: Session, { state }: EditorView): DecorationSet {
-  const lines = selectorLinesOf(state).filter(
-    (one) => one.isWhole || one.line === state.doc.lineAt(state.selection.main.head).number,
-  );
+function counts(session: Session, { state, hasFocus }: EditorView, isAlways: boolean): DecorationSet {
+  const cursor = isAlways || hasFocus ? state.doc.lineAt(state.selection.main.head).number : undefined;
+  const lines = selectorLinesOf(state).filter((one) => (isAlways && one.isWhole) || one.line === cursor);
   return Decoration.set(
     lines.map((selector) => {
       const { all, matching } = podsFor(session, selector);
@@ -41,7 +40,8 @@ function counts(session: Session, { state }: EditorView): DecorationSet {
   );
 }
 
-export const selectorCounts = (session: Session): Extension =>
+/** Unless `isAlways`, only the line with the cursor has its count. */
+export const selectorCounts = (session: Session, isAlways: boolean): Extension =>
   ViewPlugin.define(
     (view) => {
       let revision = session.mirror.etcdRevision;
@@ -52,9 +52,9 @@ export const selectorCounts = (session: Session): Extension =>
         view.dispatch({});
       }, COUNT_EVERY_MS);
       return {
-        decorations: counts(session, view),
+        decorations: counts(session, view, isAlways),
         update() {
-          this.decorations = counts(session, view);
+          this.decorations = counts(session, view, isAlways);
         },
         destroy: () => clearInterval(timer),
       };

@@ -1,7 +1,6 @@
 import { operatorsIn } from '../../../model/operators.ts';
 import { loadPicture } from '../../../scene/pictures.ts';
 import type { Session } from '../../session/session.ts';
-import { editorStore } from '../editor/editor-store.ts';
 import { openText } from '../editor/files.ts';
 import { EXAMPLES } from '../examples/index.ts';
 import { untilRunning } from '../runs/reload.ts';
@@ -21,9 +20,8 @@ export async function openOperator(session: Session): Promise<void> {
   const example = (await loadPicture('replicas')).examples.find(({ name }) => name === 'operator');
   openPicture(session, 'idea/replicas');
   if (example !== undefined) await startExample(session, example);
-  const { steps: [file] = [], title } = EXAMPLES.find(({ id }) => id === 'operator') ?? {};
+  const { steps: [file] = [] } = EXAMPLES.find(({ id }) => id === 'operator') ?? {};
   // The reader may have chosen to keep their cluster.
   if (file === undefined || operatorsIn(mirror).length === 0) return;
-  openText(session, file.text, title);
-  editorStore(session).setState({ pane: 'result' });
+  openText(session, file.text, 'operator.yaml');
 }

@@ -24,7 +24,15 @@ export function Prospects({ finding, onAct }: { readonly finding: Finding; onAct
     <div className={styles.prospects}>
       {outlook !== '' && <span>{outlook}</span>}
       {repair?.command !== undefined && <code>{repair.command}</code>}
-      {repair && <RepairButton small repair={repair} title={isTested ? TEXT.repairWorked : undefined} onAct={onAct} />}
+      {repair && (
+        <RepairButton
+          small
+          repair={repair}
+          finding={finding}
+          title={isTested ? TEXT.repairWorked : undefined}
+          onAct={onAct}
+        />
+      )}
     </div>
   );
 }

@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
-import type { Repair } from '../../../model/protocol/diagnosis.ts';
+import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
 import { TEXT } from '../../../scene/health/text.ts';
 import { findingIn, type Said } from '../../../scene/health/what-is-said.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
+import { useFindingLines } from '../../session/diagnosis/finding-lines.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useProspect } from '../../session/diagnosis/use-prospect.ts';
 import { answerStore } from '../../session/narration/answer.ts';
@@ -13,17 +14,25 @@ import styles from './RepairButton.module.css';
 
 interface RepairButtonProps {
   readonly repair: Repair;
+  /** With its finding, the repair is made in the file that has the mistake, if there is one. */
+  readonly finding?: Finding;
   readonly title?: string;
   readonly small?: boolean;
   onAct?(): void;
 }
 
 /** The page's one control for repairing. It stands beside the finding that it repairs. */
-export function RepairButton({ repair, title, small, onAct }: RepairButtonProps): ReactNode {
+export function RepairButton({ repair, finding, title, small, onAct }: RepairButtonProps): ReactNode {
   const session = useSession();
+  const { lines, repairs } = useFindingLines();
+  const { path, correction } = lines.find((line) => line.finding === finding?.id) ?? {};
+  // The button must not change its meaning under the pointer.
+  if (finding && finding.fault === undefined && repairs[finding.id] === undefined) return null;
   const run = (): void => {
     onAct?.();
-    void carryOut(session, { acts: repair.acts });
+    if (finding && correction)
+      void import('../editor/correct.ts').then(({ correctLine }) => correctLine(session, finding.id, repair));
+    else void carryOut(session, { acts: repair.acts });
   };
   return (
     <Button
@@ -31,26 +40,27 @@ export function RepairButton({ repair, title, small, onAct }: RepairButtonProps)
       small={small}
       icon="repair"
       className={styles.repair}
-      title={title}
+      title={correction ? path : title}
       data-repair=""
       onClick={run}
     >
-      {TEXT.repair}
+      {correction ? TEXT.correct(correction.line) : TEXT.repair}
     </Button>
   );
 }
 
 interface RepairOfSaidProps {
   readonly said: Said;
-  /** It gets the equivalent command, which is empty if there is none. */
+  /** It gets the equivalent command, which is empty if there is none. With it, no file is corrected. */
   onRepair?(command: string): void;
 }
 
 /** The repair of the finding that a sentence is about, if there is one. */
 export function RepairOfSaid({ said, onRepair }: RepairOfSaidProps): ReactNode {
   const { answer } = answerStore(useSession()).getState();
-  const { repair } = useProspect(findingIn(said, useDiagnosis().findings, answer?.findings));
+  const finding = findingIn(said, useDiagnosis().findings, answer?.findings);
+  const { repair } = useProspect(finding);
   if (repair === undefined) return null;
   const onAct = (): void => onRepair?.(repair.command ?? commandLineOfAll(repair.acts));
-  return <RepairButton repair={repair} title={repair.command} onAct={onAct} />;
+  return <RepairButton repair={repair} finding={onRepair ? undefined : finding} title={repair.command} onAct={onAct} />;
 }

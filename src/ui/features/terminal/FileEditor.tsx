@@ -1,8 +1,9 @@
-import { useEffect, useEffectEvent, useRef } from 'react';
+import type { EditorView } from '@codemirror/view';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { Button } from '../../kit/Button.tsx';
-import { Kbd } from '../../kit/Kbd.tsx';
 import { useSession } from '../../session/context.ts';
-import { newEditorState, openEditor } from '../editor/code-mirror.ts';
+import { Code, CodeBar } from '../editor/Code.tsx';
+import { kindOfFile } from '../editor/file-kinds.ts';
 import { markLines } from '../editor/marked-lines.ts';
 import { scrollToLineAt } from '../editor/scroll.ts';
 import styles from './Terminal.module.css';
@@ -24,47 +25,53 @@ interface FileEditorProps {
 const FRESH_OBJECT = /^# Please edit.*\n#.*\n#.*\n#\n(?!#)/;
 
 /** The page's editor for one file, such as the one that `vi`, `nano` or `kubectl edit` has opened. */
-export default function FileEditor({ id, path, text, marked, onLeave }: FileEditorProps) {
+export default function FileEditor({ id, path, text, marked, onLeave }: FileEditorProps): ReactNode {
   const session = useSession();
-  const host = useRef<HTMLDivElement>(null);
-  const save = useRef(() => {});
-  const leave = (written?: string): void => {
-    draftsOf(session).delete(id);
-    onLeave(written);
-  };
-  const leaveWith = useEffectEvent(leave);
+  const latest = useRef(onLeave);
   useEffect(() => {
-    if (host.current === null) return;
-    const draft = draftsOf(session).get(id);
+    latest.current = onLeave;
+  });
+  const buffer = useMemo(() => {
+    const drafts = draftsOf(session);
     const of = `${path}\n${text}`;
-    const written = (): string => view.state.doc.toString();
-    // As vi does, it ends the last line.
-    save.current = () => leaveWith(written().replace(/([^\n])$/, '$1\n'));
-    const hooks = {
-      apply: save.current,
-      emptyText: TEXT.emptyFile,
-      changed: () => void draftsOf(session).set(id, { of, text: written() }),
+    let written = drafts.get(id)?.of === of ? (drafts.get(id)?.text ?? text) : text;
+    const leave = (saved?: string): void => {
+      drafts.delete(id);
+      latest.current(saved);
     };
-    const view = openEditor(newEditorState(session, draft?.of === of ? draft.text : text, hooks), host.current);
+    // As vi does, it ends the last line.
+    const save = (): void => leave(written.replace(/([^\n])$/, '$1\n'));
+    return {
+      kind: kindOfFile(path, text),
+      emptyText: TEXT.emptyFile,
+      read: () => written,
+      write(typed: string): void {
+        written = typed;
+        drafts.set(id, { of, text: typed });
+      },
+      save,
+      apply: save,
+      leave,
+    };
+  }, [session, id, path, text]);
+  const opened = (view: EditorView): undefined => {
     const line = marked && text.split('\n').find((one) => new RegExp(marked).test(one));
     if (line) markLines(view, line);
     else if (FRESH_OBJECT.test(text)) scrollToLineAt(view, Math.max(0, text.search(/^(spec|data|rules):/m)));
     view.focus();
-    return () => view.destroy();
-  }, [session, id, path, text, marked]);
+  };
   return (
     <section className={styles.editor} aria-label={TEXT.editing(path)}>
-      <div className={styles.toolbar}>
-        <Button small look="primary" onClick={() => save.current()}>
+      <Code key={marked} buffer={buffer} onOpen={opened} />
+      <CodeBar>
+        <Button look="primary" title={TEXT.saveKeys} onClick={buffer.save}>
           {TEXT.save}
         </Button>
-        <Kbd value={TEXT.saveKeys} />
-        <Button small look="plain" onClick={() => leave()}>
-          {TEXT.discard}
-        </Button>
-        <code>{path}</code>
-      </div>
-      <div ref={host} className={styles.code} />
+        <Button onClick={() => buffer.leave()}>{TEXT.discard}</Button>
+        <code className={styles.path} title={path}>
+          {path}
+        </code>
+      </CodeBar>
     </section>
   );
 }

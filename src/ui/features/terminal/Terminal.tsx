@@ -17,7 +17,7 @@ import { act, followEngine, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 import { takeTypedAhead } from './type-ahead.ts';
 
-export const FileEditor = lazy(() => import('./FileEditor.tsx'));
+const FileEditor = lazy(() => import('./FileEditor.tsx'));
 
 const NextWords = lazy(() => import('./NextWords.tsx').then(({ NextWords }) => ({ default: NextWords })));
 

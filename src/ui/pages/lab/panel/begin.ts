@@ -14,7 +14,7 @@ import { HIDDEN_TERMINAL } from '../../../../model/laptop.ts';
 import type { LoadReport } from '../../../../model/runs/run.ts';
 import type { ClusterOptions } from '../../../../model/state/options.ts';
 import { showTerminal } from '../../../features/terminal/terminals.ts';
-import { draftsOf, remember } from '../../../features/terminal/typed.ts';
+import { remember } from '../../../features/terminal/typed.ts';
 import { fetchFile } from '../../../kit/hosts/fetch-file.ts';
 import { readAnyFile } from '../../../kit/read-any-file.ts';
 import { labStaging } from '../../../lessons/guide/in-frame.ts';
@@ -24,6 +24,7 @@ import { loadRun } from '../../../session/load-run.ts';
 import { differencesIn, removalsIn } from '../../../session/old-runs.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
+import { restoreDrafts } from './file-drafts.ts';
 import { enqueue, enterDirectory, finishLater, recallable, SET_UP } from './jobs.ts';
 import { labStore } from './store.ts';
 import { TEXT } from './text.ts';
@@ -103,7 +104,7 @@ export async function resumeLab(session: Session, lab: SavedLab, resumePoint: st
     savedFiles: lab.savedFiles ?? [],
     notices: [...now.notices, ...notices],
   }));
-  for (const [id, draft] of Object.entries(lab.drafts)) draftsOf(session).set(id, draft);
+  restoreDrafts(session, lab.drafts);
   showTerminal(session, lab.terminal);
   remember(session, recallable(await session.source.query({ ask: 'commandHistory', id: lab.terminal })));
   for (const [id, terminal] of Object.entries(running)) void finishLater(session, id, terminal);

@@ -10,10 +10,13 @@ import { LAPTOP_HOME } from '../../../../model/laptop.ts';
 import type { TerminalView } from '../../../../model/protocol/terminal.ts';
 import { allOf } from '../../../../words/lists.ts';
 import { nodeBehindLocalhost } from '../../../features/browser/request.ts';
+import { openPath, saveTab } from '../../../features/editor/laptop-files.ts';
+import { isEdited } from '../../../features/editor/tabs.ts';
 import { lastCommandAt, lookAt } from '../../../features/terminal/run.ts';
 import { act, showTerminal, terminalsStore } from '../../../features/terminal/terminals.ts';
-import { draftsOf, remember } from '../../../features/terminal/typed.ts';
+import { remember } from '../../../features/terminal/typed.ts';
 import { showTool } from '../../../session/dock.ts';
+import { draftsStore } from '../../../session/drafts.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 import type { JobState } from '../api.ts';
@@ -91,13 +94,10 @@ export function enterDirectory(session: Session): void {
   if (steps.length > 0) enqueue(session, { id: `${page} directory`, steps });
 }
 
-/** Closes the file that the Files tab has open, and saves `text` to it. */
-export function closeFile(session: Session, text: string | undefined): void {
-  const { file, excerpt } = labStore(session).getState();
-  const path = `~/${file}`;
-  if (text !== undefined) enqueue(session, { id: excerpt?.id ?? path, steps: [{ path, text, isEdit: true }] });
-  draftsOf(session).delete(path);
-  labStore(session).setState({ file: undefined, excerpt: undefined });
+/** A reader who has changed files means the next step to see that. */
+export function leaveFile(session: Session): void {
+  for (const tab of draftsStore(session).getState().tabs) if (isEdited(tab)) void saveTab(session, tab.path);
+  labStore(session).setState({ excerpt: undefined });
 }
 
 /** More files than this are not searched for an excerpt. */
@@ -115,7 +115,21 @@ export async function editExcerpt(session: Session, id: string, offer: ExcerptOf
   const files = await Promise.all(paths.map(async (path) => [path, (await desk.read(path)) ?? ''] as const));
   const file = sourceOf(offer, new Map(files), directory.slice(LAPTOP_HOME.length + 1));
   showTool(session, 'editor');
-  lab.setState({ file, excerpt: { id, text: withValues(offer.text, valuesIn(lab.getState())) } });
+  if (file === undefined) draftsStore(session).setState({ active: undefined });
+  else await openPath(session, file);
+  lab.setState({ excerpt: { id, text: withValues(offer.text, valuesIn(lab.getState())) } });
+  finishOnSave(session, id);
+}
+
+/** The block of an excerpt is done once the reader has saved a file beside it. */
+function finishOnSave(session: Session, id: string): void {
+  const stop = draftsStore(session).subscribe(({ tabs }, before) => {
+    const isShown = labStore(session).getState().excerpt?.id === id;
+    const isSaved = tabs.some(({ path, saved }) => before.tabs.some((tab) => tab.path === path && tab.saved !== saved));
+    if (isShown && !isSaved) return;
+    stop();
+    if (isShown) setState(session, id, 'done');
+  });
 }
 
 export function enqueue(session: Session, job: Job): void {

@@ -4,10 +4,10 @@ import type { Run } from '../../../../model/runs/run.ts';
 import { followMoment } from '../../../features/runs/moment.ts';
 import { beforeLeaving, Saver } from '../../../features/runs/saver.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
-import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { WorkStorage } from '../../../kit/storage/work-storage.ts';
 import { askBeforeClosing } from '../../../kit/unsaved.ts';
 import type { Session } from '../../../session/session.ts';
+import { draftsToStore } from './file-drafts.ts';
 import { terminalsOfBlocks } from './jobs.ts';
 import { labStore } from './store.ts';
 
@@ -25,7 +25,7 @@ export function savedOf(session: Session, run: Run): SavedLab {
     done: Object.keys(states).filter((id) => states[id] === 'done' || states[id] === 'open'),
     running: Object.fromEntries([...terminalsOfBlocks(session)].filter(([id]) => states[id] === 'open')),
     queue,
-    drafts: Object.fromEntries(draftsOf(session)),
+    drafts: draftsToStore(session),
     placeholders,
     savedFiles,
   };

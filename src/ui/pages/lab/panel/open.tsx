@@ -9,7 +9,6 @@ import { addressOfHost } from '../../../../model/network/browser-addresses.ts';
 import { storeOf } from '../../../../model/objects/object-store.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { openTerminal } from '../../../features/terminal/type-ahead.ts';
-import { draftsOf } from '../../../features/terminal/typed.ts';
 import type { Backup } from '../../../kit/backup/backup.ts';
 import { missingScripts, updateWith } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
@@ -27,7 +26,7 @@ import { when } from '../../../session/when.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
 import type { LabPanel, LabSite } from '../api.ts';
 import { beginLab, resumeLab, SettingsError, settingsAt } from './begin.ts';
-import { closeFile, editExcerpt, enqueue, turnPage } from './jobs.ts';
+import { editExcerpt, enqueue, leaveFile, turnPage } from './jobs.ts';
 import { type Keeping, keepLab, savedOf } from './keep.ts';
 import { neededBy } from './needed-files.ts';
 import { Panel } from './Panel.tsx';
@@ -190,21 +189,16 @@ async function openCluster(session: Session, site: LabSite, kept: Kept | undefin
 
 function panelOf(session: Session, site: LabSite): LabPanel {
   const lab = labStore(session);
-  // A reader who has changed a file means the next step to see that.
-  const leaveFile = (): void => {
-    const { file } = lab.getState();
-    closeFile(session, file === undefined ? undefined : draftsOf(session).get(`~/${file}`)?.text);
-  };
   return {
     run(job, above = []) {
-      leaveFile();
+      leaveFile(session);
       showTool(session, 'terminal', false);
       enqueue(session, { ...job, needs: neededBy(job.steps, above) });
     },
     asksFor: (command) => hasPlaceholder(command.text) && blanksToAsk(command, valuesIn(lab.getState())).length > 0,
     edit(id, excerpt) {
       lab.getState().question?.answer();
-      leaveFile();
+      leaveFile(session);
       void editExcerpt(session, id, excerpt).then(() => site.show(lab.getState().states));
     },
     saveAs: (id, text) => lab.setState({ naming: { id, text } }),

@@ -23,7 +23,7 @@ export interface LabState {
   readonly savedFiles: readonly string[];
   /** What the first job waits for the reader to answer. */
   readonly question?: Question;
-  /** The block that the Files tab shows beside the file to be changed. */
+  /** The block that the editor shows beside the file to be changed. */
   readonly excerpt?: { readonly id: string; readonly text: string };
   /** What has gone wrong, until the reader closes it. */
   readonly notices: readonly string[];
@@ -33,8 +33,6 @@ export interface LabState {
   readonly stopped?: { readonly why: 'taken' | 'newer' | 'unreadable' | 'settings'; readonly text: string };
   /** The text of a block, for which the reader is asked for a file name. */
   readonly naming?: { readonly id: string; readonly text: string };
-  /** The file that the Files tab has open. */
-  readonly file?: string;
 }
 
 export const labStore = perSession(() =>

@@ -1,6 +1,6 @@
 /** The nodes of a YAML document, with their places in its text. */
 import { COLLECTION_STYLE, EVENT_ID, type Event, getScalarValue, parseEvents, SCALAR_STYLE } from 'js-yaml';
-import { YAML_LIMITS } from '../../api/yaml.ts';
+import { YAML_LIMITS } from './yaml.ts';
 
 export interface YamlNode {
   readonly is: 'scalar' | 'mapping' | 'sequence';
