@@ -37,8 +37,8 @@ spec:
 `;
 const MISSPELT = APP.replace('app: web #', 'app: wep #');
 
-function apply(cluster: SimulatedCluster, text: string, namespace?: string): SimulatedCluster {
-  perform(cluster, { act: 'apply', text, path: 'app.yaml', namespace });
+function apply<Cluster extends SimulatedCluster>(cluster: Cluster, text: string): Cluster {
+  perform(cluster, { act: 'apply', text, path: 'app.yaml' });
   cluster.advanceTo(cluster.now + 60_000);
   return cluster;
 }
