@@ -31,12 +31,13 @@ export async function press(page: Page, name: string | RegExp): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Goes through the tabs of the tools with the arrow key. */
+/** Goes through the tabs of the tools with the arrow key, and chooses one. */
 export async function openTab(page: Page, name: string): Promise<void> {
   const row = page.getByRole('tablist').filter({ has: page.getByRole('tab', { name }) });
   const selected = row.getByRole('tab', { selected: true });
   await tabTo(page, selected);
-  while ((await selected.innerText()) !== name) await page.keyboard.press('ArrowRight');
+  while ((await row.locator(':focus').textContent()) !== name) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
 }
 
 /** Types lines at the terminal. */

@@ -54,11 +54,14 @@ export function closeDock(session: Session): void {
   session.view.setState(({ sheet }) => ({ sheet: sheet === 'dock' ? null : sheet }));
 }
 
+/** Hides all tools, or shows the last ones again. */
 export function toggleDock(session: Session): void {
   const view = session.view.getState();
-  const [first = 'terminal'] = view.dock.panes;
-  if (isOnPhone(view) ? view.sheet === 'dock' : view.dock.isOpen) closeDock(session);
-  else showTool(session, first, false);
+  const { isOpen, isEditorBeside, panes, latest } = view.dock;
+  if (isOnPhone(view) ? view.sheet === 'dock' : isOpen || isEditorBeside) {
+    arrange(session, (dock) => ({ ...dock, isEditorBeside: false }));
+    closeDock(session);
+  } else showTool(session, panes.length > 1 ? (panes.find((tool) => tool !== 'editor') ?? latest) : latest, false);
 }
 
 /** Gives the map back the room that a maximised pane has taken. */

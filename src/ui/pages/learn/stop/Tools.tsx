@@ -14,6 +14,7 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { useChangingLines } from '../../../features/terminal/use-changing-lines.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { focusPrompt } from '../../../kit/prompt.ts';
 import { Tabs } from '../../../kit/Tabs.tsx';
 import { Cause } from '../../../lessons/player/Cause.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -134,6 +135,11 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
     ...(hasCause ? [named('cause')] : []),
     ...others.map((tool) => ({ ...tabOf(tool), shrinks: 'first' as const })),
   ];
+  const choose = (id: Tab): void => {
+    setTab(id);
+    // On a phone the keyboard would cover the task.
+    if (id === 'terminal' && !isDocked) requestAnimationFrame(focusPrompt);
+  };
   const other = others.find((tool) => tool === tab);
   return (
     <div
@@ -150,7 +156,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         label={TEXT.panels.label}
         tabs={tabs}
         selected={tab}
-        onSelect={setTab}
+        onSelect={choose}
         areBelow={isDocked}
         extra={
           <>
