@@ -159,6 +159,11 @@ it('leaves a Service in its row while its selector matches nothing, and cuts off
     expect(places(scene)).toEqual(places(first));
     expect([hasDrops(first), hasDrops(scene)]).toEqual([true, false]);
     expect(scene.homes).toEqual(first.homes);
+    if (i === 0) {
+      const words = (prefix: string): string => textOf(scene.boxes.filter(({ id }) => id.startsWith(prefix)));
+      expect(words(`Service/default/${name}`)).toContain('app=typo');
+      expect(words(`word/Pod/default/${name}`)).toContain(`app=${name}`);
+    }
     expect(falseClaims(scene, watched)).toEqual([]);
   }
 });

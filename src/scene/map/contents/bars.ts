@@ -54,6 +54,25 @@ export function serviceLabel(state: ClusterState, service: Service, failures: Re
   return [SHARED.named('Service', name, namespace), address, ...status].filter(Boolean).join(', ');
 }
 
+export interface Mismatch {
+  /** The first label that the selector wants and the pods lack, and what they have under its name. */
+  readonly wanted: string;
+  readonly found?: string;
+}
+
+/** Why a Service that has stayed in a workload's row selects none of its pods. */
+export function mismatchOf(
+  state: ClusterState,
+  { key, service }: Bar,
+  { pods: [pod] }: Pick<Row, 'pods'>,
+): Mismatch | undefined {
+  if (pod === undefined || endpointsOf(state, key).length > 0) return undefined;
+  const { labels = {} } = pod.metadata;
+  const [name, value] = Object.entries(service.spec.selector ?? {}).find(([one, own]) => labels[one] !== own) ?? [];
+  if (name === undefined) return undefined;
+  return { wanted: `${name}=${value}`, found: labels[name] === undefined ? undefined : `${name}=${labels[name]}` };
+}
+
 const MOST_LABELS = 3;
 
 /** A selector that matches nothing, beside the values that pods in its namespace have for the same labels. Longest first. */

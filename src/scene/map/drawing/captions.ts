@@ -8,13 +8,14 @@ import { shortPodName } from '../../kit/sheet/pods.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE } from '../../kit/sheet/units.ts';
 import { includes } from '../../kit/staging.ts';
+import { mismatchOf } from '../contents/bars.ts';
 import type { Note } from '../contents/notes.ts';
 import { countOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
-import { SHARED } from '../text.ts';
+import { SHARED, TEXT } from '../text.ts';
 import { nameOf, nameShape } from './pod-names.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
 
@@ -155,6 +156,13 @@ function showsAddress({ contents, layout }: MapDrawing, { services }: PlacedRow,
   return layout.rules.form !== 'dots' && services.some((one) => one === contents.service || tag !== undefined);
 }
 
+/** The label that the pods have where their Service's selector wants another, from the longest wording to the shortest. */
+function missedLabelOf({ sheet, contents }: MapDrawing, row: PlacedRow): string[] {
+  const bars = contents.parts.has('causes') ? row.bars : [];
+  const found = bars.map((bar) => mismatchOf(sheet.state, bar, row)?.found).find(Boolean);
+  return found ? [TEXT.pod.hasLabel(found), found] : [];
+}
+
 interface Wording {
   readonly state: Note | undefined;
   readonly withKind: boolean;
@@ -173,7 +181,8 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   const name = isCount ? undefined : nameOf(map, row, pod, room.width, withKind);
   const address = showsAddress(map, row, pod) && !isCount ? pod.pod.status?.podIP : undefined;
   const version = fitsOnTile(pod.tag, area.width) ? undefined : pod.tag;
-  const detail = [address && version && `${address} · ${version}`, address, version, name?.rest].find(fits);
+  const labels = missedLabelOf(map, row);
+  const detail = [...labels, address && version && `${address} · ${version}`, address, version, name?.rest].find(fits);
   const second = state ?? (detail === undefined ? undefined : { words: detail, colour: pod.isFailing ? BAD : SOFT });
   const style = { size: SMALL, isBold: true };
   const isTooLong = state !== undefined && widthOf(state.short ?? state.words, true) > room.width;

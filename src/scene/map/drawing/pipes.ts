@@ -9,7 +9,7 @@ import { SMALL, text } from '../../kit/sheet/type.ts';
 import { px } from '../../kit/sheet/units.ts';
 import { roomAround } from '../../kit/staging.ts';
 import { isStarting } from '../../kit/trouble.ts';
-import { type Bar, hasRules, missedLabels, serviceLabel } from '../contents/bars.ts';
+import { type Bar, hasRules, mismatchOf, missedLabels, serviceLabel } from '../contents/bars.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Item } from '../layout/cells.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
@@ -90,7 +90,8 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
   const isReached = bar.strip !== undefined && layout.rules.hasCards && landings.length > 0;
   const passed = isReached ? passes.map(({ x }) => x) : others;
   const stops = [...items.map((item) => dropX(row, bar, item) - bendOf(item)), ...landings, ...passed];
-  if (stops.length === 0) return;
+  // A thin one that joins nothing would only be a stub on its pod.
+  if (stops.length < (bar.isThin ? 2 : 1)) return;
   const from = Math.min(...stops) - width / 2;
   const area = rect(from, bar.y - width / 2, Math.max(...stops) + width / 2 - from, width);
   const level = [point(area.x + width / 2, bar.y), point(right(area) - width / 2, bar.y)];
@@ -197,7 +198,16 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const kind = service.spec.clusterIP === 'None' ? SHARED.lists.headless : undefined;
   const detail = trouble ?? (service.spec.externalName && `→ ${service.spec.externalName}`) ?? kind ?? address;
   const { room, x, align } = signRoom(map, row, bar);
+  const wanted = hasCauses ? mismatchOf(state, bar, row)?.wanted : undefined;
+  const ofSelector: SignForm[] = wanted
+    ? [
+        [`${name} ${TEXT.service.selects} `, wanted],
+        [`${TEXT.service.selects} `, wanted],
+        ['', wanted],
+      ]
+    : [];
   const forms: SignForm[] = [
+    ...ofSelector,
     ['Service ', name, detail],
     trouble ? ['', name, trouble] : ['Service ', name],
     ['', name],
@@ -211,8 +221,8 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const { y } = centre(area);
   const ink = trouble ? BAD : INK;
   const quiet = trouble ? BAD : SOFT;
-  const [before, , after] = form;
-  const start = area.x + Math.min(13, (width - widthOf(name, true)) / 2 > 4 ? 13 : 5);
+  const [before, own, after] = form;
+  const start = area.x + Math.min(13, (width - widthOf(own, true)) / 2 > 4 ? 13 : 5);
   const style = { size: SMALL, align: 'start', colour: ink, isName: true } as const;
   const drawing = [
     isNamed && box(inset(area, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }),
@@ -223,7 +233,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
         : { fill: mix(hueIn(row, row.colour), 22), stroke: pipeOf(hueIn(row, row.colour)), strokeWidth: px(1.5) }),
     }),
     text(point(start, y), before.trim(), { ...style, width, colour: quiet }),
-    text(point(start + widthOf(before), y), name, {
+    text(point(start + widthOf(before), y), own, {
       ...style,
       width: width - 2 * (start - area.x) - widthOf(before) + 2,
       isBold: true,

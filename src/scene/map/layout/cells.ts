@@ -168,7 +168,7 @@ function sizeFor(row: PlacedRow, room: Rect, { usualPitch, count, isSparse }: Cr
   // A pod that is alone on its node has its words beside it, and so the row's height for itself.
   const least = isSparse ? clamp(height - GAP, SIZES.least, SIZES.sparse) : SIZES.least;
   const byHeight = row.isThin
-    ? Math.min(SIZES.thin, height)
+    ? Math.min(clamp(0.62 * room.height, SIZES.thin, SIZES.least), height)
     : clamp(0.54 * room.height, Math.min(least, height), SIZES.large) +
       clamp(0.15 * (room.height - ROOMY), 0, SIZES.largest - SIZES.large);
   const byWidth = usualPitch - GAP;

@@ -20,7 +20,7 @@ import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from 
 import { heightBelow, planeBelow, recordsHeightBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
-import { CARD, presentsRules, type RulesLayout, rulesLayoutOf } from './rules.ts';
+import { CARD, cardHeight, presentsRules, type RulesLayout, rulesLayoutOf } from './rules.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
 import { withoutRecords, withTableBelow, withTables } from './table.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
@@ -60,7 +60,7 @@ export interface PlacedColumn extends Column {
 }
 
 const MOST_COLUMNS = 6;
-const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, alone: 700 };
+const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, forAll: 400, alone: 700 };
 const PLANE = { least: 400, most: 600 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
@@ -91,10 +91,12 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
 
   const widthFor = (count: number): number => (end - start + gap) / clamp(count, 1, 4) - gap;
   const hasRoomForDots = widthFor(contents.nodes.length) >= COLUMN.withDots;
-  // Without a line below them, the pods' words need the room of the nodes' rules, unless the reader has asked for those.
+  // Without a line below them, the pods' words need the room of the nodes' rules, unless a node is wide enough
+  // for both or the reader has asked for the rules.
   const isCrowded =
     isSteady === true &&
     sheet.choice('layers') === undefined &&
+    widthFor(contents.nodes.length) < COLUMN.forAll &&
     height < ROOMY.lowMachinery + contents.plannedRows * ROOMY.row;
   const hasRuleDots = !isCrowded && (needsRuleDots(contents) || (parts.has('rule-dots') && hasRoomForDots));
   const entry = entryBesideNodes(sheet, contents, hasRuleDots);
@@ -240,9 +242,11 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
 }
 
 /** On a steady map, the machinery gets low before the pods lose the line for their words. */
-function leastRoomyHeight({ focus }: Sheet, { plannedRows }: Contents): number {
+function leastRoomyHeight({ focus, isNarrow }: Sheet, { plannedRows, parts }: Contents): number {
   const forList = LOW_SHEET + LIST_LINE * Math.max(0, plannedRows - MOST_ROOMY);
-  return roomAround(focus).isSteady ? Math.max(forList, ROOMY.machinery + plannedRows * ROOMY.row) : forList;
+  // On a phone, a lesson's rules take a strip above its pods.
+  const forRules = isNarrow && parts.has('rules') ? cardHeight(3) : 0;
+  return roomAround(focus).isSteady ? Math.max(forList, ROOMY.machinery + plannedRows * ROOMY.row) : forList + forRules;
 }
 
 const narrowed = (side: Side, by: number): Side => ({

@@ -89,7 +89,16 @@ export interface RowsRoom {
 }
 
 /** The height of the strip for a row's pods. */
-const CELLS = { thinnest: TABLE_LINE, thin: 56, least: 52, usual: 112, most: 214, mostBesidePlane: 520, withWords: 84 };
+const CELLS = {
+  thinnest: TABLE_LINE,
+  thin: 72,
+  least: 52,
+  leastInList: 44,
+  usual: 112,
+  most: 214,
+  mostBesidePlane: 520,
+  withWords: 84,
+};
 const TITLE = 30;
 /** A Service without pods says below its pipe why it has none. */
 const WHY = LINE + 4;
@@ -129,8 +138,11 @@ export function placeRows(
   const forms = count > MOST_ROOMY ? [] : (['whole', 'lean'] as const);
   // A lesson's shelf does not take a row's objects, so its pods get smaller before those go.
   const keepsChips = contents.parts.has('all-objects') && contents.rows.some(({ chips }) => chips.length > 0);
+  // Beside the API server's table, pods get small before their Services lose their names.
+  const leastOf = (form: Form): number =>
+    form === 'lean' && count > 1 && room.side.kind === 'plane' ? CELLS.leastInList : CELLS.least;
   for (const form of forms) {
-    const least = (form === 'whole' && keepsChips) || presentsRules(sheet.focus) ? CELLS.thinnest : CELLS.least;
+    const least = (form === 'whole' && keepsChips) || presentsRules(sheet.focus) ? CELLS.thinnest : leastOf(form);
     const spare = spareWith(at(least, form));
     if (spare < 0 && (count > 1 || form === 'whole')) continue;
     // A row with many chips is higher than its pods need, so the others may get more than an equal share.

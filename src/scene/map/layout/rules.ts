@@ -42,7 +42,7 @@ export const CARD = { head: px(30), line: px(18.5), foot: px(5), padding: px(10)
 const USUAL_LINE = '100 % → 10.244.1.2';
 const LINES = { least: 3, most: 12 };
 /** What a row needs below its pipe for pods with two lines of words below them, or beside them. */
-const PODS = { alone: 140, amongOthers: 96, roomy: 210 };
+const PODS = { alone: 140, amongOthers: 96, least: 70, roomy: 210 };
 const MOST_FORCED = 4;
 const LEAST_BESIDE = px(92);
 const LEAST_AIR = px(5);
@@ -73,7 +73,8 @@ export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom)
   // A lesson that asks for the rules is about them, so a few rows get thin before the rules stay closed.
   const opensBeside = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.amongOthers));
   const isForced = (!isSteady || (count === 1 && presentsRules(sheet.focus))) && !opensBeside && count <= MOST_FORCED;
-  if (!isPreferred && !isForced) return { ...onPipe, form: isWide ? 'beside' : 'dots' };
+  const mayOpen = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.least));
+  if (!isPreferred && !isForced) return { ...onPipe, hasCards: mayOpen, form: mayOpen ? 'beside' : 'dots' };
 
   const replicas = replicasOf(sheet, row);
   const least = fits || isSnug ? LINES.least : clamp(replicas, 2, LINES.least);

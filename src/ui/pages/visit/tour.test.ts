@@ -219,7 +219,7 @@ it.each(sampleInCi(['endpoint', 'cut', 'placed'] as const, 1))('resumes at a boo
 });
 
 it.each([
-  ['rules', [/^mode\/.*iptables/]],
+  ['rules', [/rules\/.*iptables/]],
   ['created', [/^word\/.*Terminating/]],
   ['whole', [/^node\/.*Control.plane/, /^chain\/2 .*Controllers/]],
 ] as const)('on a phone, the picture of the step %s has what its words speak of', async (step, wanted) => {
