@@ -88,6 +88,11 @@ it('a run without Secrets leaves as it is, whatever its keys are called', () => 
   expect(shareable({ run })).toMatchObject({ run, replaced: [] });
 });
 
+it('an object that is called like a database client is no login', () => {
+  const lines = [`kubectl patch deployment mongo -p '{"spec":{"replicas":"many"}}'`, 'kubectl logs deploy/mysql -pf'];
+  expect(shared(played(lines)).replaced).toEqual([]);
+});
+
 it('a value is found in base64 at any alignment', () => {
   const around = ['', 'a', 'ab'].map((before) => `echo x/${encodeBase64(`${before} key Tr0ub4dor and more`)}`);
   expect(contentOf(shared(played([create('Tr0ub4dor'), ...around])).run)).not.toContain('Tr0ub4dor');

@@ -26,6 +26,8 @@ export class ShellValues {
   /** `prefix` is what the word has before the value, such as a key. */
   ofWord(of: Private, word: Site, prefix?: RegExp, depth = 0): Written[] {
     const raw = textAt(word);
+    // A chart's template.
+    if (raw.includes('{{')) return [];
     const active = expanding(raw).replace(prefix ?? /^/, '');
     if (/\$[({A-Za-z_]|`/.test(active)) return depth < DEEPEST ? this.ofExpansion(of, word, active, depth + 1) : [];
     const plain = unquoted(raw);

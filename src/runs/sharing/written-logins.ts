@@ -14,8 +14,11 @@ interface Option {
   readonly prefix?: RegExp | undefined;
 }
 
+/** In `kubectl patch deployment mongo -p …`, mongo is no program. */
+const NO_ARGUMENT = String.raw`(?<!\b(?:kubectl|k|helm) (?:(?!-- )[^;|&'"])*)`;
+
 const option = (programs: string, before: string, prefix?: RegExp): Option => ({
-  program: new RegExp(String.raw`(?<![\w-])(${programs})(?=["']?[\s,])`),
+  program: new RegExp(String.raw`(?<![\w-])(?=(${programs})["']?[\s,])${NO_ARGUMENT}`),
   option: new RegExp(String.raw`(?<![\w-])(?:${before})(?!-)(${WORD})`, 'dg'),
   prefix,
 });
