@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { pane, toolTab } from './dock.ts';
+import { openTerminal, pane, toolTab } from './dock.ts';
 import { findings } from './findings.ts';
 import { asReturning, typeLine } from './free-play.ts';
 import { button, service, terminalOutput } from './locators.ts';
@@ -16,6 +16,7 @@ async function visit(page: Page, address: string): Promise<void> {
 async function startWeb(page: Page, then: string): Promise<void> {
   await asReturning(page);
   await page.goto('index.html?seed=1');
+  await openTerminal(page);
   await typeLine(
     page,
     `kubectl run web --image=nginx -l app=web && kubectl wait --for=condition=Ready pod/web && ${then}`,

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { fromPayload } from '../src/runs/file/payload.ts';
 import { chooseInShareMenu } from './acts.ts';
+import { openTerminal } from './dock.ts';
 import { findings } from './findings.ts';
 import { asReturning, typeLine } from './free-play.ts';
 import { button, terminalOutput } from './locators.ts';
@@ -27,6 +28,7 @@ test.beforeEach(async ({ page, context }) => {
 
 test('a link takes one click, until the run has a Secret', async ({ page, own }) => {
   await page.goto(`${own.url}index.html?seed=1`);
+  await openTerminal(page);
   await run(page, 'kubectl create deployment db --image=postgres', 'db created');
   await chooseInShareMenu(page, say('commands.copy-link'));
   await expect(page.getByText(say('share.linkCopied'))).toBeVisible();
@@ -52,6 +54,7 @@ test('an embed lists the command after an undo, and ends with its last part', { 
   own,
 }) => {
   await page.goto(`${own.url}index.html?seed=1&paused`);
+  await openTerminal(page);
   await run(page, 'kubectl run first --image=nginx', 'first created');
   await run(page, 'kubectl run undone --image=nginx', 'undone created');
   await typeLine(page, 'undo');
@@ -82,6 +85,7 @@ test('a class is asked about once, and its students get stand-ins', { tag: '@lon
   const student = await context.newPage();
   await student.goto(`${own.url}classroom`);
 
+  await openTerminal(page);
   await makeSecret(page, 'one', 'Tr0ub4dor');
   await button(question(page), say('share-later.shareStandIns')).click();
   await makeSecret(page, 'two', 'c0rrect-h0rse');

@@ -217,7 +217,8 @@ export class StandIns {
       if (edit.end > at) line += text.slice(at, Math.max(at, edit.start)) + edit.by;
       at = Math.max(at, edit.end);
     }
-    return (line + text.slice(at, Math.max(at, end))).trim();
+    const cutAt = (edge = '\n'): string => (edge === '\n' ? '' : '…');
+    return cutAt(text[start - 1]) + (line + text.slice(at, Math.max(at, end))).trim() + cutAt(text[end]);
   }
 }
 

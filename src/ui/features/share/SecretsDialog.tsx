@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { type Changes, needsChoice } from '../../../model/runs/sharing.ts';
 import { listed } from '../../../words/lists.ts';
-import { translatedOutput, translatedSubject } from '../../../words/output.ts';
+import { translatedSubject } from '../../../words/output.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
@@ -62,7 +62,7 @@ function Changed({ changes }: { readonly changes: Changes }): ReactNode {
   const lines = [
     ...(served ? [TEXT.served(Math.round(100 * served.was), Math.round(100 * served.is))] : []),
     ...differences.map(({ of, was = '0', is = '0' }) => TEXT.difference(translatedSubject(of), was, is)),
-    ...missed.map(({ act, why }) => `${translatedSubject(act)}: ${translatedOutput(why)}`),
+    ...missed.map(({ act }) => TEXT.fails(translatedSubject(act))),
   ];
   return <Lines heading={TEXT.differs} lines={[...new Set(lines)].slice(0, MOST_CHANGES)} isWarning />;
 }
