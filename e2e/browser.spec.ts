@@ -30,9 +30,9 @@ test('a node port is offered, says which pod has answered, and explains a failur
   await button(browser(page), /:30042.*NodePort web/).click();
   await expect(shown(page).getByRole('heading')).toHaveText('Welcome to nginx!');
   await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web' }));
-  expect(await findings(page)).toEqual([]);
   await visit(page, 'localhost:9');
   await expect(browser(page)).toContainText(say('browser.notForwarded', { port: 9 }));
+  expect(await findings(page)).toEqual([]);
 
   await toolTab(page, 'terminal').click();
   await typeLine(page, 'kubectl delete pod web && sleep 2 && echo "all"gone');
