@@ -3,6 +3,7 @@
 import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, pipeOf, SOFT } from '../../kit/colours.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { SPACE } from '../../kit/scales.ts';
 import { around, box, line } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
@@ -222,7 +223,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const ink = trouble ? BAD : INK;
   const quiet = trouble ? BAD : SOFT;
   const [before, own, after] = form;
-  const start = area.x + Math.min(13, (width - widthOf(own, true)) / 2 > 4 ? 13 : 5);
+  const start = area.x + clamp((width - widthOf(own, true)) / 2, px(SPACE[2]), 13);
   const style = { size: SMALL, align: 'start', colour: ink, isName: true } as const;
   const drawing = [
     isNamed && box(inset(area, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }),
@@ -235,7 +236,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
     text(point(start, y), before.trim(), { ...style, width, colour: quiet }),
     text(point(start + widthOf(before), y), own, {
       ...style,
-      width: width - 2 * (start - area.x) - widthOf(before) + 2,
+      width: width - 2 * (start - area.x) - widthOf(before) + 0.1,
       isBold: true,
     }),
     after !== undefined && text(point(right(area) - 13, y), after, { ...style, width, colour: quiet, align: 'end' }),

@@ -149,7 +149,7 @@ function hostNames({ sheet }: MapDrawing, pods: readonly ShownPod[], width: numb
   };
 }
 
-function addPodLine(map: MapDrawing, row: PlacedRow, pod: ShownPod, area: Rect, host: string): void {
+function addPodLine(map: MapDrawing, row: PlacedRow, pod: ShownPod, area: Rect, onHost: string): void {
   const { sheet } = map;
   const { key, tile } = pod;
   const { word, ...status } = podStatusOf(pod);
@@ -166,6 +166,9 @@ function addPodLine(map: MapDrawing, row: PlacedRow, pod: ShownPod, area: Rect, 
   });
   const hostX = room.x + boundsOf(name).width + widthOf(' ');
   const end = right(room) - SIGN;
+  // A countdown needs its noun more than the name of a node whose trouble the map shows anyway.
+  const forNoun = pod.eviction ? end - hostX - GAP - widthOf(wordings[0] ?? '', true) : Infinity;
+  const host = forNoun >= 0 && forNoun < widthOf(onHost) ? '' : onHost;
   const left = end - hostX - widthOf(host) - GAP;
   const isBold = status.state !== 'leaving';
   const words = wordings.find((one) => widthOf(one, isBold) <= left) ?? wordings.at(-1) ?? '';
