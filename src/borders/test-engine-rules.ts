@@ -122,6 +122,7 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   if (target === undefined) {
     if (specifier === 'immer' || (specifier === 'js-yaml' && /^engine\/api\/yaml(-nodes)?\.ts$/.test(file)))
       return undefined;
+    if (specifier === 'js-yaml' && file === 'engine/programs/utilities/yq/nodes.ts') return undefined;
     if (specifier.startsWith('@marcbachmann/cel-js') && file.startsWith('engine/api/kinds/cel/')) return undefined;
     if (
       specifier.startsWith('@noble/hashes/') &&
@@ -130,7 +131,7 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
       return undefined;
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
     if (specifier.startsWith('@jitl/quickjs-') && file.endsWith('/sandbox/quickjs.ts')) return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts and yaml-nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm, QuickJS in sandbox/quickjs.ts, and no other package: not ${specifier}`;
+    return `the engine imports immer, js-yaml in api/yaml.ts, yaml-nodes.ts and yq/nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm, QuickJS in sandbox/quickjs.ts, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.

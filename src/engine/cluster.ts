@@ -55,6 +55,7 @@ export { failedCommands } from './observe/refused-objects.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 export { watchForHappening } from './observe/story/next-happening.ts';
 export { admitsUnknown } from './os/cri/image-description.ts';
+export { type FileUse, whileNotingFiles } from './programs/laptop/file-uses.ts';
 export { OptionsError } from './setup/options.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */

@@ -1,8 +1,15 @@
 /** Replays a run, and notes what the cluster gets: the values of Secrets, the names of things, and reads of files. */
-import { continueFrom, createCluster, KUBECTL, type Moment, type SimulatedCluster } from '../../engine/cluster.ts';
+import {
+  continueFrom,
+  createCluster,
+  type FileUse,
+  KUBECTL,
+  type Moment,
+  type SimulatedCluster,
+  whileNotingFiles,
+} from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { Message } from '../../engine/kernel/types.ts';
-import { type FileUse, whileNotingFiles } from '../../engine/programs/laptop/file-uses.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { decodeBase64 } from '../../model/text/base64.ts';

@@ -159,6 +159,6 @@ it("a saved file's Secrets are also those of its drafts and unread files", () =>
   const [draft, file] = ['draft', 'file'].map(
     (name) => `kind: Secret\nmetadata: { name: ${name} }\nstringData:\n  a: b1\n`,
   );
-  const run = played([{ act: 'copyFiles', terminal: '1', files: { a: `${file}` } }]).save();
+  const run = played([{ act: 'saveFile', path: 'a.yaml', text: `${file}` }]).save();
   expect(privateIn(run, [`${draft}`]).map(({ name }) => name)).toEqual(['draft', 'file']);
 });

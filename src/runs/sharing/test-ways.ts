@@ -62,6 +62,10 @@ export const SECRET_WAYS: Readonly<Record<string, Way>> = {
     copy({ [`${name}.env`]: `A=${value}\n` }),
     create(name, `--from-env-file=${name}.env`),
   ],
+  'a saved file': (name, value) => [
+    { act: 'saveFile', path: `${name}.yaml`, text: plainly(name, value) },
+    `kubectl apply -f ${name}.yaml`,
+  ],
   vi: (name, value) => [
     `vi ${name}`,
     { act: 'leaveEditor', terminal: '1', text: value },
@@ -146,6 +150,7 @@ export const OTHER_WAYS: Readonly<Record<string, Way>> = {
   'a dry run': (name, value) => [copy({ [name]: value }), create(name, `--from-file=${name} --dry-run=client -o yaml`)],
   'only shown': (name, value) => [copy({ [name]: plainly(name, value) }), `cat ${name}`],
   'never read': (name, value) => [copy({ [`${name}/.env`]: `A=${value}`, [`${name}/b`]: 'b' }), `ls -la ${name}`],
+  'saved and never read': (name, value) => [{ act: 'saveFile', path: name, text: value }],
   'written in vi and never read': (name, value) => [`vi ${name}`, { act: 'leaveEditor', terminal: '1', text: value }],
   'docker login': (_, value) => [`docker login -u robot -p ${quoted(value)} registry.example.com`],
   '--password-stdin': (_, value) => [

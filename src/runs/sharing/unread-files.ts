@@ -42,11 +42,11 @@ export function withoutUnreadFiles(observation: Observation): WithoutUnread {
     const [path = ''] = saves[i] ?? [];
     if (act.act === 'copyFiles') return { ...act, files: neededOf(act.files, isRead, named) };
     if (act.act === 'leaveEditor') return written.has(`${i} ${path}`) && !isRead(path) ? { ...act, text: '' } : act;
-    if (act.act === 'apply' || path === '' || isRead(path) || !('text' in act)) return act;
+    if (act.act !== 'saveFile' || isRead(path)) return act;
     const isNamed = [...named].some(
       (one) => one === path || (one.startsWith(`${LAPTOP_HOME}/`) && path.startsWith(`${one}/`)),
     );
-    if (!isNamed && !('from' in act)) idle.add(i);
+    if (!isNamed && act.from === undefined) idle.add(i);
     return { ...act, text: '' };
   };
   return { inputs: inputs.map((one, i) => ({ ...one, input: without(one.input, i) })), idle };
@@ -59,7 +59,7 @@ function pathsSavedBy(act: Act, edited: string | undefined): string[] {
     return act.text === undefined || edited === undefined || edited.includes('/kubectl-edit-')
       ? []
       : [absolute(edited)];
-  return 'path' in act && typeof act.path === 'string' ? [absolute(act.path)] : [];
+  return (act.act === 'saveFile' || act.act === 'apply') && act.path !== undefined ? [absolute(act.path)] : [];
 }
 
 function neededOf(
