@@ -17,7 +17,7 @@ import { COMPONENTS } from '../contents/components.ts';
 import { spokenVersions, versionNotes } from '../contents/versions.ts';
 import { badgeIn, MARGIN, type PlacedMember, TALL_CARD } from '../layout/members.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
-import { fitting, GAP, widthOf } from '../measures.ts';
+import { GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addEtcdMembers } from './etcd-members.ts';
 import { addPlug, plateShape } from './nodes.ts';
@@ -43,9 +43,8 @@ function addMachine(map: MapDrawing, name: string, area: Rect, number: number, a
   const isColumn = layout.columns.some(({ node }) => node === name);
   const hasPlug = !isColumn && addPlug(map, name, area);
   const width = area.width - 16 - (hasPlug ? PLUG_WIDTH + 4 : GAP);
-  const own = shortHost(name);
   const alone = role === 'outside' ? TEXT.plane.hosted : SHARED.controlPlane.title;
-  const title = among > 1 ? fitting(width, [own, own.replace('-plane', ''), String(number)], true) : alone;
+  const title = among > 1 ? (plateNameOf(map, name, width) ?? String(number)) : alone;
   const { word, colour } = nodeStatus(state, name);
   const showsVersion = contents.upgradeTarget !== undefined || isSelected(sheet, `Node//${name}`);
   const version = showsVersion ? versionNotes(contents.registered, [name], undefined)[0]?.short : undefined;
@@ -69,6 +68,15 @@ function addMachine(map: MapDrawing, name: string, area: Rect, number: number, a
     selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
     opens: role === 'control-plane' ? `node/${name}` : undefined,
   });
+}
+
+const PLATE_NAMES = [shortHost, (name: string): string => shortHost(name).replace('-plane', '')];
+
+/** All plates name their machines alike. Undefined if there is room only for numbers. */
+function plateNameOf({ layout }: MapDrawing, name: string, width: number): string | undefined {
+  const fitsAll = (form: (name: string) => string): boolean =>
+    (layout.plane?.plates ?? []).every((plate) => widthOf(form(plate.name), true) <= width);
+  return PLATE_NAMES.find(fitsAll)?.(name);
 }
 
 const isClient = ({ id }: PlacedMember): boolean => id === 'kubectl' || programAt(id) !== undefined;

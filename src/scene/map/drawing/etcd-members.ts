@@ -27,7 +27,7 @@ export function addEtcdMembers(map: MapDrawing, etcd: PlacedMember, seats: reado
     area,
     layer: 'card',
     tooltip: says[0],
-    handle: hasCaption ? { ...caption, x: 0, y: 0 } : undefined,
+    handle: hasCaption ? { ...caption, x: 0, y: 0, width: caption.width / 2 - 2 * GAP } : undefined,
     isActive: mode === 'acting',
   });
   const ends = [seats[0], seats.at(-1)].map((seat) => centre(seat as Rect));

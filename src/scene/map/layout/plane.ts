@@ -59,9 +59,12 @@ function heightsIn({ focus }: Sheet, isLow: boolean): typeof ROOMY {
   return isLow ? LOW : ROOMY;
 }
 
-/** Several members need a caption, which says whether they have a quorum. */
-const etcdHeightOf = (sheet: Sheet, etcd: Member | undefined, isLow: boolean): number =>
-  (!isLow && (etcd?.replicas.length ?? 0) > 1 ? ROOMY : heightsIn(sheet, isLow)).etcd;
+/** Several members need a caption, which says whether they have a quorum. Only a low room in free play does without. */
+function etcdHeightOf(sheet: Sheet, etcd: Member | undefined, isLow: boolean): number {
+  const hasCaption =
+    (etcd?.replicas.length ?? 0) > 1 && (!isLow || isFar(sheet.focus) || !roomAround(sheet.focus).isSteady);
+  return (hasCaption ? ROOMY : heightsIn(sheet, isLow)).etcd;
+}
 
 /** The control plane's left edge and its width. */
 type Column = Pick<Rect, 'x' | 'width'>;
