@@ -4,7 +4,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseInMainMenu } from './acts.ts';
 import { kept, typeLine } from './free-play.ts';
-import { button, commandLine, terminalOutput } from './locators.ts';
+import { button, terminalOutput } from './locators.ts';
 import { clustersOfTab } from './stored-clusters.ts';
 import { like, say } from './words.ts';
 
@@ -127,7 +127,6 @@ test('a cluster that cannot be stored says so, and the page asks before it is cl
     };
   });
   await page.goto('index.html?seed=3');
-  await commandLine(page).click();
   await deploy(page, 'web');
   await expect(page.getByRole('alert')).toContainText(say('failures.unsaved.run'));
   const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);

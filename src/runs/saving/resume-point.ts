@@ -6,6 +6,7 @@ import {
   type Choice,
   choicesUpTo,
   createCluster,
+  hash32,
   linked,
   type Position,
   resumeCluster,
@@ -13,7 +14,6 @@ import {
   type Snapshot,
 } from '../../engine/cluster.ts';
 import { loadedParts, type PartName, part, stopIfPartMissed } from '../../engine/kernel/parts.ts';
-import { hash32 } from '../../engine/kernel/random.ts';
 import type { Run, RunInput, RunRecord } from '../../model/runs/run.ts';
 import type { Earlier, History } from '../history/history.ts';
 import { isBefore, type RecordedInput, type Running } from '../history/playhead.ts';
