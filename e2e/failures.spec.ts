@@ -26,8 +26,8 @@ async function deployAndRest(page: Page): Promise<void> {
 function breakResizeObserver(): void {
   const { observe } = ResizeObserver.prototype;
   ResizeObserver.prototype.observe = function (...args) {
-    // A diagram that is there already may still get new boxes.
-    if (Reflect.get(globalThis, 'isBroken') && !args[0].matches('.react-flow__node'))
+    // A diagram that is there already may still get new boxes, and the page new panes.
+    if (Reflect.get(globalThis, 'isBroken') && !args[0].matches('.react-flow__node, [data-group], [data-panel]'))
       throw new Error('broken by the test');
     observe.apply(this, args);
   };
