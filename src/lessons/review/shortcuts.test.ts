@@ -78,7 +78,11 @@ it.each(
       {
         text: 'Update api to nginx:1.28.',
         prepare: CREATE,
-        until: { objects: 'Deployment/api', where: { 'spec.template.spec.containers.0.image': 'nginx:1.28' } },
+        until: {
+          objects: 'Deployment/api',
+          where: { 'spec.template.spec.containers.0.image': 'nginx:1.28' },
+          strict: false,
+        },
         solution: 'kubectl set image deployment api nginx=nginx:1.28',
         honest: 'kubectl set image deployment api nginx=docker.io/library/nginx:1.28',
         lazy: 'kubectl rollout pause deployment api; kubectl set image deployment api nginx=nginx:1.28',
@@ -103,8 +107,13 @@ it.each(
     1,
   ),
 )('the condition that is suggested for $text stops $lazy', ({ text, prepare, until, solution, honest, lazy }) => {
+  // Otherwise marking would reject some of these by itself.
   const asking = (until: unknown): Lesson =>
-    lessonWith({ name: 'Do', prepare: [prepare, 'sleep 10'], tasks: [{ text, until, solution: [solution] }] });
+    lessonWith({
+      name: 'Do',
+      prepare: [prepare, 'sleep 10'],
+      tasks: [{ text, until, lasts: false, solution: [solution] }],
+    });
   expect(earns(asking(until), lazy)).toBe(true);
   const lesson = asking(load(doubtsIn(asking(until))[0]?.tighter ?? ''));
   expect([earns(lesson, lazy), earns(lesson, honest), doubtsIn(lesson)]).toEqual([false, true, []]);
@@ -126,6 +135,7 @@ it('a goal that a bare pod meets is found', () => {
   const prepare = ['kubectl create deployment api --image=nginx:no-such-tag', 'sleep 10'];
   const goal = {
     text: 'api runs',
+    lasts: false,
     until: { pods: 'app=api', are: 'ready' },
     hints: ['Look.', 'Think.', 'Act.'].map((text) => ({ text })),
     solution: ['kubectl set image deployment api nginx=nginx:1.27'],
