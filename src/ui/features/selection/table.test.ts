@@ -145,5 +145,5 @@ it('says that the users leave their app when they are sent to another', () => {
   const labels = (key: string): string[] => choicesFor(session, object(key), ['traffic']).map(({ label }) => label);
   for (const key of ['Deployment/default/api', 'Service/default/api'])
     expect(labels(key)).toContain('Move the users here');
-  expect(labels('Deployment/default/web')).toEqual(['Send users']);
+  expect(labels('Deployment/default/web')).toEqual(['Open in the browser', 'Send users']);
 });
