@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { applyAndAdvance, manifestEditor } from './acts.ts';
 import { togglePanel } from './bars.ts';
+import { kept } from './free-play.ts';
 import { button, object, openCluster } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -8,8 +9,8 @@ const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  contain
 
 const result = (page: Page) => page.getByRole('region', { name: say('editor.result') });
 const etcd = (page: Page) => button(page, pattern`^etcd, ${like('scene.etcd.revisionIs', { revision: /\d/ })}`);
-/** Long texts are not all in the DOM: what the editor keeps for the next visit is the whole. */
-const keptText = (page: Page) => page.evaluate(() => Object.values(localStorage).join('\n'));
+/** What is kept for the next visit is JSON. */
+const keptText = (page: Page, text: string): Promise<void> => kept(page, JSON.stringify(text));
 
 async function open(page: Page): Promise<void> {
   await page.goto('index.html?seed=1&paused');
@@ -29,7 +30,7 @@ test('a text that cannot be read is refused at its line while the clock stands s
   await expect(manifestEditor(page)).toContainText('bad indentation');
   await button(result(page), say('editor.unreadable', { line: 5 })).click();
   await expect(manifestEditor(page)).toBeFocused();
-  await expect.poll(() => keptText(page)).toContain(text);
+  await keptText(page, text);
   expect(await etcd(page).getAttribute('aria-label')).toBe(before);
 });
 
@@ -49,7 +50,7 @@ test("markup for a name is refused in the API server's words, and the text stays
   await button(result(page), say('editor.summary', { done: 0, failed: 1 })).click();
   await expect(result(page).getByText(`Pod "${name}" is invalid: metadata.name`)).toBeVisible();
   await expect(result(page).getByRole('button', { name: say('editor.goTo', { line: 4 }), exact: true })).toBeVisible();
-  await expect.poll(() => keptText(page)).toContain(text);
+  await keptText(page, text);
   await expect(object(page, 'Pod', /web|<img/)).toHaveCount(0);
   expect(dialogs).toEqual([]);
 });

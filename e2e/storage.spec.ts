@@ -1,5 +1,6 @@
 /** The browser's storage when two tabs share it, and when it is full or forbidden. */
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { kept } from './free-play.ts';
 import { button, openCluster } from './locators.ts';
 import { say } from './words.ts';
 
@@ -56,20 +57,16 @@ test('two tabs keep their lessons, and a full storage warns', { tag: '@long' }, 
   await expect(page.getByText(say('learn.own.kept'))).toBeHidden();
 });
 
-test('a manifest that a second tab writes over is offered among the other drafts', { tag: '@long' }, async ({
-  page,
-  context,
-}) => {
+test('two tabs keep their own drafts of a manifest', { tag: '@long' }, async ({ page, context }) => {
   await writeManifest(page, 'first-tab');
-  await untilStored(page, 'first-tab');
+  await kept(page, 'first-tab');
   const second = await context.newPage();
   await writeManifest(second, 'second-tab');
-  await untilStored(second, 'second-tab');
-  await button(second, say('editor.otherDrafts')).click();
-  await second.getByRole('menuitem', { name: 'Pod first-tab' }).click();
-  await expect(manifest(second)).toContainText('first-tab');
-  await button(second, say('editor.otherDrafts')).click();
-  await expect(second.getByRole('menuitem')).toHaveText(['Pod second-tab']);
+  await kept(second, 'second-tab');
+  await second.reload();
+  await expect(manifest(second)).toContainText('second-tab');
+  await page.reload();
+  await expect(manifest(page)).toContainText('first-tab');
 });
 
 test('without any storage, a lesson and the editor work, and say what will be lost', async ({ page }) => {
@@ -77,13 +74,12 @@ test('without any storage, a lesson and the editor work, and say what will be lo
     const get = (): never => {
       throw new DOMException('Access is denied for this document.', 'SecurityError');
     };
-    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get });
+    for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) Object.defineProperty(window, name, { get });
   });
   await page.goto('learn/first-manifest.html#1');
   await expect(warning(page, 'progress')).toHaveCount(1);
   await writeManifest(page, 'unsaved');
-  await expect(warning(page, 'manifest')).toHaveCount(1);
-  await button(page, say('free-play.deploy')).click();
+  await expect(warning(page, 'run')).toHaveCount(1);
   await button(warning(page, 'run'), say('failures.close')).click();
   await expect(warning(page, 'run')).toBeHidden();
 });
