@@ -1,5 +1,5 @@
 import type { EditorView } from '@codemirror/view';
-import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, lazy, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import nginx from '../../../examples/nginx-deployment.yaml?raw';
 import { Button } from '../../kit/Button.tsx';
@@ -15,7 +15,7 @@ import styles from './Editor.module.css';
 import { EditorBar } from './EditorBar.tsx';
 import { applyTab, editorStore } from './editor-store.ts';
 import { FileTabs } from './FileTabs.tsx';
-import { newFile, openAsTab, openPath, tabAt } from './laptop-files.ts';
+import { newFile, openAsTab, openPath, saveTab, tabAt } from './laptop-files.ts';
 import { FileProblem, ShownFile } from './OpenFiles.tsx';
 import { readSoon } from './outline.ts';
 import { releasedDrafts } from './released-drafts.ts';
@@ -52,8 +52,14 @@ export function Editor(): ReactNode {
     if (view.current) goToLine(view.current, line);
     view.current?.focus();
   };
+  // Also from a tab or a button, where the browser would save the page.
+  const saveByKey = (event: KeyboardEvent): void => {
+    if (path === undefined || event.key !== 's' || event.altKey || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    void saveTab(session, path);
+  };
   return (
-    <div className={styles.editor}>
+    <div className={styles.editor} onKeyDownCapture={saveByKey}>
       <FileTabs onOpen={() => setOpening(true)} />
       <FileProblem />
       {path === undefined ? (

@@ -40,7 +40,14 @@ export function FileTabs({ onOpen }: { onOpen(): void }): ReactNode {
         <NameField key={renaming} path={renaming} />
       ) : (
         paths.length > 0 && (
-          <div ref={list} role="tablist" aria-label={TEXT.files} className={styles.tabs} onKeyDown={onKeyDown}>
+          <div
+            ref={list}
+            role="tablist"
+            aria-label={TEXT.files}
+            className={styles.tabs}
+            onWheel={({ currentTarget, deltaY }) => currentTarget.scrollBy(deltaY, 0)}
+            onKeyDown={onKeyDown}
+          >
             {paths.map((path) => (
               <Tab
                 key={path}

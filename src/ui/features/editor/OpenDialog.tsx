@@ -56,7 +56,7 @@ export default function OpenDialog({ onClose }: { onClose(): void }): ReactNode 
             onKeyDown={(event) => {
               if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
               event.preventDefault();
-              body.current?.querySelector<HTMLElement>('section button')?.click();
+              body.current?.querySelector<HTMLElement>(':scope section button')?.click();
             }}
           />
           <Button onClick={() => choose({ multiple: true })}>{TEXT.open}</Button>

@@ -31,6 +31,10 @@ it.each<LaptopFile>([{}, { text: 'older' }, { text: 'older', saved: 'older' }])(
   },
 );
 
+it('shows the file in place of an untouched example of the same name', () => {
+  expect(after({ path, text: 'example', isUntouched: true }, { text: 'theirs' }).text).toBe('theirs');
+});
+
 it('keeps newer typing through an undo', () => {
   expect(after(typedInto(saved, 'more'), { text: 'older', saved: 'older' }, {}).text).toBe('more');
 });

@@ -21,8 +21,8 @@ function changesFor(tab: FileTab, { text, saved }: LaptopFile): Partial<FileTab>
   const isUndone = tab.saved !== undefined && tab.saved !== saved;
   if (isUndone && !isEdited(tab)) return { text: tab.saved, base: text };
   if (text === undefined) return {};
-  const isInRun = !isEdited(tab) || (!isUndone && tab.text === tab.saved);
-  if (isInRun) return { text, base: text };
+  const hasNothingToLose = tab.isUntouched || !isEdited(tab) || (!isUndone && tab.text === tab.saved);
+  if (hasNothingToLose) return { text, base: text };
   // An earlier save of the editor itself is no reason to ask whose text counts.
   return text === tab.text || text === saved ? { base: text } : {};
 }
