@@ -108,6 +108,11 @@ export class MessageLog {
     if (this.acts.length > MAX_ACTS) this.acts.shift();
   }
 
+  /** Those that have caused a non-periodic message stay. */
+  forgetHeartbeats(): void {
+    this.heartbeats.fill(undefined);
+  }
+
   keep(newest: number): KeptLog {
     return { log: this, newest };
   }

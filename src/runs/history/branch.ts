@@ -5,12 +5,13 @@ import { isBefore, type Playhead, type RecordedInput, type Script } from './play
 
 /** A checkpoint of a branch. */
 export interface Kept extends Position {
-  readonly moment: Moment;
+  moment: Moment;
   /** How many inputs of the branch came before. */
   readonly entered: number;
   readonly pending: Playhead['pending'];
   /** Engine work since the beginning of the run, in ms. */
   readonly work: number;
+  /** Zero for one that is made on demand. */
   readonly bytes: number;
 }
 

@@ -3,7 +3,10 @@ import type { Branch, Kept } from './branch.ts';
 import { isBefore, type Playhead } from './playhead.ts';
 
 /** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
-export const HISTORY_BYTES = 96 * 2 ** 20;
+export const HISTORY_BYTES = 64 * 2 ** 20;
+const LARGE_HISTORY_BYTES = 96 * 2 ** 20;
+/** When memory is short, checkpoints from before so many inputs keep only what a replay needs. */
+const RECENT_INPUTS = 16;
 /** Engine work between two kept moments: about what going to a moment costs at most. */
 const KEPT_EVERY_MS = 30;
 /** The same in messages: clocks may stand still. */
@@ -38,7 +41,7 @@ export class Checkpoints {
 
   /** One moment of the largest cluster takes half of what a small one has for all. */
   limitFor(cluster: SimulatedCluster): number {
-    return HISTORY_BYTES * Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT);
+    return (this.isLarge ? LARGE_HISTORY_BYTES : HISTORY_BYTES) * Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT);
   }
 
   private last({ kept }: Branch): Kept {
@@ -65,7 +68,7 @@ export class Checkpoints {
     this.work = 0;
     const cost = this.now() - from;
     this.cost = this.isLarge ? cost : (3 * this.cost + cost) / 4;
-    while (this.bytes() > this.limitFor(cluster) && this.thinOut(shown));
+    this.makeRoom(shown, cluster);
     return true;
   }
 
@@ -80,7 +83,7 @@ export class Checkpoints {
     const bytes = moment.bytes + (position.after - before.after) * MESSAGE_BYTES;
     const work = Math.min(before.work + workMs, kept[place + 1]?.work ?? Number.POSITIVE_INFINITY);
     kept.splice(place + 1, 0, { ...position, moment, entered, pending, work, bytes });
-    while (this.bytes() > this.limitFor(cluster) && this.thinOut(branch));
+    this.makeRoom(branch, cluster);
   }
 
   /** About how long a replay of the whole branch would take, in ms. */
@@ -99,6 +102,26 @@ export class Checkpoints {
       }
     }
     return bytes;
+  }
+
+  private makeRoom(shown: Branch, cluster: SimulatedCluster): void {
+    if (this.bytes() > this.limitFor(cluster)) this.lightenOld(shown, cluster);
+    while (this.bytes() > this.limitFor(cluster) && this.thinOut(shown));
+  }
+
+  /**
+   * A moment holds on to more than itself: to the moments before the user's last acts, which experiments start from, and
+   * to the heartbeats of a log that an undo or a seek has left behind. Without this, each act would cost memory for good.
+   */
+  private lightenOld({ inputs }: Branch, { kernel }: SimulatedCluster): void {
+    const since = inputs.at(-RECENT_INPUTS)?.at ?? 0;
+    const taken = this.all.flatMap(({ kept }) => kept.filter(({ bytes }) => bytes > 0));
+    const inUse = new Set([kernel.log, ...taken.filter(({ at }) => at >= since).map(({ moment }) => moment.log.log)]);
+    for (const old of taken.filter(({ at }) => at < since)) {
+      const { past, ...moment } = old.moment;
+      if (past !== undefined) old.moment = moment;
+      if (!inUse.has(moment.log.log)) moment.log.log.forgetHeartbeats();
+    }
   }
 
   /** Lets go of the moment that will be missed least; false when only firsts and lasts are left. */
