@@ -91,7 +91,7 @@ export async function applyText(session: Session, manifest: Manifest): Promise<v
   noteSaving(session, path, text);
   const outcome = await session.source.input({ act: 'apply', text, path, ...(namespace && { namespace }) });
   // A text that cannot be read is no apply, but it is saved all the same.
-  if (outcome.error?.line !== undefined && session.mirror.run === run) void saveText(session, path, text);
+  if (outcome.error !== undefined && session.mirror.run === run) void saveText(session, path, text);
   if (turn !== applies.asked) return;
   showOutcome(session, outcome);
   const { next } = editorStore(session).getState();
