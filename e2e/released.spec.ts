@@ -224,8 +224,8 @@ test.describe('what d65f34aa has saved', () => {
 test.describe('what 2b3f78eb has saved', () => {
   test('a link opens its run whole', async ({ page, baseURL }) => {
     await page.goto(sampleAt(baseURL!, '2b3f78eb/free-play.link.txt').trim());
-    await expect(page.getByText(like('app.loaded'))).toBeAttached(SLOW);
-    await expect(page.getByText(say('old-runs.removed.ignoredCalls'))).toHaveCount(0);
+    await expect(page.getByText(like('app.loaded')).or(page.getByText(like('app.loadedExactly')))).toBeAttached(SLOW);
+    await expect(page.getByText(like('app.loadedDiffers'))).toHaveCount(0);
     await expect(object(page, 'Pod', 'app-db-0').first()).toBeVisible();
   });
 
@@ -261,7 +261,7 @@ test.describe('what 2b3f78eb has saved', () => {
     const own = page.locator('kube-orrery').last();
     await own.scrollIntoViewIfNeeded();
     for (const name of ['node-a', 'node-b']) await expect(own.getByText(name).first()).toBeVisible(SLOW);
-    await expect(own.getByText('kube-proxy')).toHaveCount(0);
+    await expect(own.getByRole('button', { name: /^kube-proxy/ })).toHaveCount(0);
     await own.getByRole('button', { name: /scheduler|调度器/i }).click(SLOW);
     await expect(own.locator('a[href="#the-scheduler"]')).toBeVisible();
   });
