@@ -55,7 +55,8 @@ it.each(sampleInCi([SMALL, LARGE], 1))(
     watched.cluster.advance(60_000);
     watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     watched.cluster.advance(55_000);
-    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27.*,(ReplicaSet|RS) 1.28.*,ReplicaSet$/);
+    // The previous one needs a line to spare.
+    expect(sets().join()).toMatch(/^((ReplicaSet|RS) 1.27.*,)?(ReplicaSet|RS) 1.28.*,ReplicaSet$/);
     expect(textOf(look(watched, size).boxes)).toContain('eviction in');
   },
 );
