@@ -66,6 +66,14 @@ export function* podRecords(row: string, pods: readonly ShownPod[], matters: Mat
 export function* podCounts(id: string, pods: readonly ShownPod[]): Generator<ApiRecord[]> {
   const untagged = pods.map((pod) => (pod.tag === undefined ? pod : { ...pod, tag: undefined }));
   const listings = listingsOf(id, untagged, () => false);
+  // A wait says what it leads to, where there is room for that.
+  const { key = '', eviction } = pods.find((pod) => pod.eviction) ?? {};
+  const withNoun = (record: ApiRecord): ApiRecord => {
+    if (eviction === undefined || !record.keys.includes(key)) return record;
+    const isAlone = countOf(pods.filter((pod) => record.keys.includes(pod.key))) === 1;
+    return { ...record, words: isAlone ? eviction.words : record.words.replace(eviction.short, eviction.words) };
+  };
+  if (eviction) for (const detail of ['words', 'trouble'] as const) yield (listings[detail]() ?? []).map(withNoun);
   for (const detail of ['words', 'trouble', 'counts'] as const) yield listings[detail]() ?? [];
 }
 
