@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import type { Run } from '../../model/runs/run.ts';
 import { open } from '../../runs/saving/test-runs.ts';
 import type { HandIn } from '../format/homework.ts';
 import type { Lesson, Question } from '../format/lesson.ts';
@@ -21,6 +22,12 @@ const deploy = (): Student =>
     .type('kubectl apply -f shop.yaml')
     .type('kubectl create service nodeport shop --tcp=80:80', 3);
 
+/** A student's options hide the names of the images that only the solutions use. */
+function digestAsStudent(run: Run, { history }: Student): string {
+  const { namedImages } = history.cluster.options;
+  return open({ ...run, options: { ...run.options, namedImages } }).player.cluster.digest();
+}
+
 /** The row of a file, marked. */
 function rowOf(file: object, of = lesson) {
   const [row] = rowsOf(of, [{ path: 'a.json', text: JSON.stringify(file) }]);
@@ -39,7 +46,7 @@ it('marks tasks, a question and a goal, and gives the run that the student had',
   const { done, run, ignored } = gradeOf({ lesson, work: student.handIn(), withRun: true });
   // The student handed in a second after the fix, before the goal had lasted.
   expect([done, ignored]).toEqual([[true, true, true, true], 0]);
-  expect(run && open(run).player.cluster.digest()).toBe(student.history.cluster.digest());
+  expect(run && digestAsStudent(run, student)).toBe(student.history.cluster.digest());
   expect(rowOf(unfixed)).toMatchObject({ points: [2, 1, 0, 0], notes: [] });
 });
 
@@ -230,6 +237,6 @@ it("marks an operator by what the student's own code did, and the saved run play
   const student = writing('parent.spec.replicas');
   const { done, run } = gradeOf({ lesson: homework, work: student.handIn(), withRun: true });
   expect(done).toEqual([true]);
-  expect(run && open(run).player.cluster.digest()).toBe(student.history.cluster.digest());
+  expect(run && digestAsStudent(run, student)).toBe(student.history.cluster.digest());
   expect(rowOf(writing('(() => { for (;;); })()').handIn(), homework)?.points).toEqual([0]);
 });
