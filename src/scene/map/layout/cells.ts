@@ -10,8 +10,8 @@ import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import type { Layout, PlacedColumn } from './index.ts';
+import { type CellRoom, type PodRoom, podRoomIn } from './pod-room.ts';
 import type { PlacedRow } from './rows.ts';
-import { CARD } from './rules.ts';
 
 /** One pod, or several in the same state. */
 export interface Item {
@@ -30,13 +30,6 @@ export interface Cell {
   readonly summary?: Rect;
 }
 
-export interface CellRoom {
-  /** They run down the left side of each node. */
-  readonly hasCalls: boolean;
-  /** So much of each node's right side is kept free. */
-  readonly reserved: number;
-}
-
 type Group = Item['pods'];
 
 const SIZES = { largest: 146, large: 116, sparse: 58, least: 44, small: 30, thin: 34, dot: 16 };
@@ -50,20 +43,6 @@ const TWO_LINES = 2 * (LINE - 2);
 
 export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: CellRoom): Cell[] {
   const { columns } = layout;
-  // A lone row's pods have the whole node, except for the arrow from kube-proxy to its card.
-  const hasCards = layout.rules.hasCards && layout.rules.form !== 'dots' && layout.rows.length === 1;
-  const isIndented = given.hasCalls || (layout.hasRuleDots && layout.rows.length > 1);
-  const roomIn = ({ area, ruleX }: PlacedColumn): Rect => {
-    const x = isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + (hasCards ? px(24) : GAP);
-    return rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
-  };
-  const { form, cardWidth } = layout.rules;
-  const besideCard = (column: PlacedColumn): Rect => {
-    const whole = roomIn(column);
-    const x = column.area.x + CARD.margin + cardWidth + (given.hasCalls ? px(14) : px(6));
-    return { ...whole, x, width: right(whole) - x };
-  };
-  const opensRules = form === 'beside' && !row.isThin && !columns[0]?.isPool;
   const podsIn = layout.podsByColumn(row);
   const groups = new Map(columns.map((column) => [column, withFinishedFolded(podsIn(column))]));
   const open = columns.filter(({ node, isPool }) => node !== undefined || isPool);
@@ -71,17 +50,10 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
   const nodes = columns.reduce((sum, column) => sum + column.nodes.length, 0);
   const usual = usualPerNode(sheet, row, columns[0]?.isPool ? columns.length : nodes - 1);
   const first = open[0] ?? columns[0];
-  const isBeside = opensRules && first !== undefined && perLine(besideCard(first), SIZES.least) >= usual;
-  const width = first ? (isBeside ? besideCard : roomIn)(first).width : 0;
-  const { replicas = 1 } = summaryOf(sheet.state, row.object) ?? {};
-  const isSparse = replicas <= nodes && width >= SIZES.sparse + CAPTION + 2 * GAP;
-  const size =
-    first &&
-    sizeFor(row, roomIn(first), { usualPitch: (width + GAP) / usual, count: Math.max(usual, fullest), isSparse });
+  const size = first && sizeIn(sheet, row, podRoomIn(layout, row, first, given), { usual, fullest, nodes });
   // Pods leave the room in which a rule opens, until they need it for their words.
-  const staysBeside = (column: PlacedColumn, own: readonly Group[]): boolean => {
-    const room = besideCard(column);
-    if (!opensRules || size === undefined || perLine(room, size) < own.length) return false;
+  const fitsBeside = (column: PlacedColumn, own: readonly Group[], room: Rect): boolean => {
+    if (size === undefined || !open.includes(column) || perLine(room, size) < own.length) return false;
     if (own.some(([{ word, tone }]) => word && tone === BAD) && roomAround(sheet.focus).isSteady) return false;
     const isEntered = layout.top.landings.some((landing) => landing.column === column);
     return isEntered || room.width >= own.length * NAMED_PITCH;
@@ -89,23 +61,12 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
   return columns.flatMap((column) => {
     const own = groups.get(column) ?? [];
     if (own.length === 0) return [];
-    const keepsClear = open.includes(column) && staysBeside(column, own);
-    const room = keepsClear ? besideCard(column) : roomIn(column);
+    const { whole, besideCard, indent, ruleX } = podRoomIn(layout, row, column, given);
+    const room = besideCard && fitsBeside(column, own, besideCard) ? besideCard : whole;
     const id = `${row.id}/${column.id}`;
     const inCounts = (): Cell => ({ column, ...counted(id, own.flat(), row, room) });
     if (size === undefined || !open.includes(column)) return inCounts();
-    const ruleX = isIndented ? column.ruleX : undefined;
-    const indent = keepsClear
-      ? 0
-      : row.isThin
-        ? isIndented
-          ? 40
-          : 24
-        : Math.min(0.14 * room.width, isIndented ? 60 : 40);
-    // A pod with its name beside it stands clear of the dots on its pipe.
-    const pastDots =
-      layout.hasRuleDots && !hasCards && !isIndented ? Math.min(column.ruleX + 24 - room.x, 0.3 * room.width) : 0;
-    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent: Math.max(indent, pastDots) }) };
+    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent: room === whole ? indent : 0 }) };
     if (!roomAround(sheet.focus).isSteady) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
@@ -155,15 +116,24 @@ const perLine = (room: Rect, size: number): number =>
   Math.max(1, Math.floor((room.width + gapFor(size)) / (size + gapFor(size))));
 const gapFor = (size: number): number => (size < SIZES.least ? 4 : GAP);
 
+/** How many pods a node usually has and the fullest one has now, and how many nodes there are. */
 interface Crowding {
-  /** The width for each pod of a node that has its usual number. */
-  readonly usualPitch: number;
-  readonly count: number;
-  readonly isSparse: boolean;
+  readonly usual: number;
+  readonly fullest: number;
+  readonly nodes: number;
 }
 
 /** Undefined if the pods have to be counted. */
-function sizeFor(row: PlacedRow, room: Rect, { usualPitch, count, isSparse }: Crowding): number | undefined {
+function sizeIn(
+  { state }: Sheet,
+  row: PlacedRow,
+  { whole: room, besideCard }: PodRoom,
+  { usual, fullest, nodes }: Crowding,
+): number | undefined {
+  const { width } = besideCard && perLine(besideCard, SIZES.least) >= usual ? besideCard : room;
+  const { replicas = 1 } = summaryOf(state, row.object) ?? {};
+  const isSparse = replicas <= nodes && width >= SIZES.sparse + CAPTION + 2 * GAP;
+  const count = Math.max(usual, fullest);
   const height = room.height - dropOf(row) - (row.isThin ? 1 : 2);
   // A pod that is alone on its node has its words beside it, and so the row's height for itself.
   const least = isSparse ? clamp(height - GAP, SIZES.least, SIZES.sparse) : SIZES.least;
@@ -171,7 +141,7 @@ function sizeFor(row: PlacedRow, room: Rect, { usualPitch, count, isSparse }: Cr
     ? Math.min(clamp(0.62 * room.height, SIZES.thin, SIZES.least), height)
     : clamp(0.54 * room.height, Math.min(least, height), SIZES.large) +
       clamp(0.15 * (room.height - ROOMY), 0, SIZES.largest - SIZES.large);
-  const byWidth = usualPitch - GAP;
+  const byWidth = (width + GAP) / usual - GAP;
   const own = Math.floor(Math.min(byHeight, Math.max(byWidth, SIZES.least)));
   const fits = (size: number): boolean => perLine(room, size) * Math.floor((height + 4) / (size + 4)) >= count;
   const sizes = [own, Math.min(own, SIZES.least), Math.min(own, SIZES.small), SIZES.dot];

@@ -1,0 +1,54 @@
+/** What a node's rules, and the calls to them, leave of its width for the pods of a row. */
+
+import { type Rect, rect, right } from '../../kit/geometry.ts';
+import { px } from '../../kit/sheet/units.ts';
+import { GAP } from '../measures.ts';
+import type { Layout, PlacedColumn } from './index.ts';
+import type { PlacedRow } from './rows.ts';
+import { CARD } from './rules.ts';
+
+export interface CellRoom {
+  /** They run down the left side of each node. */
+  readonly hasCalls: boolean;
+  /** So much of each node's right side is kept free. */
+  readonly reserved: number;
+}
+
+export interface PodRoom {
+  readonly whole: Rect;
+  /** The part of it that stays free when a rule opens downwards. Absent where none does. */
+  readonly besideCard?: Rect;
+  /** From the start of the whole room to a pod that has its name beside it. */
+  readonly indent: number;
+  /** The line that words keep clear of, if calls or pipes come down there. */
+  readonly ruleX?: number;
+}
+
+const NARROW_NODE = 200;
+/** The arrow from kube-proxy to its card runs here. */
+const FOR_ARROW = px(24);
+const INDENT = { beside: 60, usual: 40, thin: 24 };
+
+export function podRoomIn(layout: Layout, row: PlacedRow, column: PlacedColumn, given: CellRoom): PodRoom {
+  const { area, ruleX, isPool } = column;
+  const { form, cardWidth, hasCards } = layout.rules;
+  const isLone = layout.rows.length === 1;
+  const isBelowCards = hasCards && form !== 'dots' && isLone;
+  const isIndented = given.hasCalls || (layout.hasRuleDots && !isLone);
+  const from = (x: number): Rect => rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
+  const whole = from(
+    isIndented ? ruleX + (area.width < NARROW_NODE ? -2 : 14) : area.x + (isBelowCards ? FOR_ARROW : GAP),
+  );
+
+  const [ofThin, most] = isIndented ? [INDENT.usual, INDENT.beside] : [INDENT.thin, INDENT.usual];
+  const usual = row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
+  const isBelowDots = layout.hasRuleDots && !isBelowCards && !isIndented;
+  const pastDots = isBelowDots ? Math.min(ruleX + INDENT.thin - whole.x, 0.3 * whole.width) : 0;
+  const opensRules = form === 'beside' && !row.isThin && !isPool;
+  return {
+    whole,
+    besideCard: opensRules ? from(area.x + CARD.margin + cardWidth + px(given.hasCalls ? 14 : 6)) : undefined,
+    indent: Math.max(usual, pastDots),
+    ruleX: isIndented ? ruleX : undefined,
+  };
+}
