@@ -25,15 +25,25 @@ import {
 import { someHost } from './some-host.ts';
 import { like, say } from './words.ts';
 
-const RELEASED = 'src/testing/testdata/released/d65f34aa';
+/** The files of each release's site. The first is the page that is opened. */
+const SITES = {
+  d65f34aa: ['lab-menu.html', 'lab-deploy.html', 'lab.yaml', 'manifests/web.yaml'],
+  '2b3f78eb': ['lab-cafe.html', 'lab.yaml'],
+};
 
-async function openReleased(page: Page, baseURL: string, hasSnapshot: boolean): Promise<() => void> {
-  const files = ['lab-deploy.html', 'lab-menu.html', 'lab.yaml', 'manifests/web.yaml'].map((name) => [
+async function openReleased(
+  page: Page,
+  baseURL: string,
+  release: keyof typeof SITES,
+  hasSnapshot = true,
+): Promise<() => void> {
+  const folder = `src/testing/testdata/released/${release}`;
+  const files = SITES[release].map((name) => [
     `/${name}`,
-    readFileSync(`${RELEASED}/lab/${name}`, 'utf8').replace('https://example.org/orrery/', baseURL),
+    readFileSync(`${folder}/lab/${name}`, 'utf8').replace('https://example.org/orrery/', baseURL),
   ]);
   const site = await someHost('/none/', { pages: { ...Object.fromEntries(files), '/': '' } });
-  const kept = JSON.parse(gunzipSync(readFileSync(`${RELEASED}/lab-storage.json.gz`)).toString());
+  const kept = JSON.parse(gunzipSync(readFileSync(`${folder}/lab-storage.json.gz`)).toString());
   await page.goto(new URL('/', site.url).href);
   await page.evaluate(
     ([local, session]) => void [Object.assign(localStorage, local), Object.assign(sessionStorage, session)],
@@ -41,7 +51,7 @@ async function openReleased(page: Page, baseURL: string, hasSnapshot: boolean): 
   );
   for (const [[key, name], value] of kept.indexedDB['orrery-labs'].stores.labs)
     if (hasSnapshot || name !== 'resume') await stored(page, key, name, value);
-  await page.goto(new URL('/lab-menu.html', site.url).href);
+  await page.goto(new URL(`/${SITES[release][0]}`, site.url).href);
   return site.close;
 }
 
@@ -49,7 +59,7 @@ for (const hasSnapshot of [true, false])
   test(`the lab that d65f34aa has stored opens whole, ${hasSnapshot ? 'with' : 'without'} its snapshot`, {
     tag: hasSnapshot ? [] : '@long',
   }, async ({ page, baseURL }) => {
-    const close = await openReleased(page, baseURL as string, hasSnapshot);
+    const close = await openReleased(page, baseURL as string, 'd65f34aa', hasSnapshot);
     const panel = panelOf(page);
     await expect(panel.getByRole('textbox', { name: say('editor.manifest') })).toContainText('not saved yet: 😀', {
       timeout: 90_000,
@@ -83,6 +93,17 @@ for (const hasSnapshot of [true, false])
     await expect(panel.getByRole('listitem').filter({ hasText: 'three pods' })).toContainText(say('lab.done'));
     close();
   });
+
+test('the lab that 2b3f78eb has stored opens with its last command, which IndexedDB never got', {
+  tag: '@long',
+}, async ({ page, baseURL }) => {
+  const close = await openReleased(page, baseURL as string, '2b3f78eb');
+  await expect(terminalOf(page)).toContainText('last.txt', { timeout: 90_000 });
+  await typeLine(page, 'clear; cat ~/notes.txt ~/last.txt; kubectl get deployment web; kubectl get cm menu -o yaml');
+  for (const text of [/Zoë was here\s*last words/, /web +3\/3/, 'Crème brûlée'])
+    await expect(terminalOf(page)).toContainText(text);
+  close();
+});
 
 test('a command that still runs says so after a reload, until it ends', { tag: '@long' }, async ({ page, publish }) => {
   await page.goto(await publish({ '/': `# Pods\n\n${sh('kubectl get pods --watch')}` }));

@@ -65,7 +65,7 @@ export function longRun(): Measured {
   for (let done = 1; done <= ACTIONS; done++) {
     const input = roundOf(`app-${Math.floor((done - 1) / 10)}`)[(done - 1) % 10];
     worker.send(input ? { type: 'input', id: done, input, joins: false } : { type: 'undo' }, { type: 'pause' });
-    while (worker.ask({ ask: 'lastAnswer' }).isDone === false);
+    while (worker.ask({ ask: 'lastAnswer' })?.isDone === false);
     worker.send({ type: 'advance', ms: ACTION_EVERY_MS });
     if (done % Math.round(ACTIONS / 5) === 0)
       figures[`heap-at-minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = heapMb() - before;

@@ -41,7 +41,10 @@ export class Checkpoints {
 
   /** One moment of the largest cluster takes half of what a small one has for all. */
   limitFor(cluster: SimulatedCluster): number {
-    return (this.isLarge ? LARGE_HISTORY_BYTES : HISTORY_BYTES) * Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT);
+    return (
+      (this.isLarge ? LARGE_HISTORY_BYTES : HISTORY_BYTES) *
+      Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT)
+    );
   }
 
   private last({ kept }: Branch): Kept {
@@ -118,9 +121,9 @@ export class Checkpoints {
     const taken = this.all.flatMap(({ kept }) => kept.filter(({ bytes }) => bytes > 0));
     const inUse = new Set([kernel.log, ...taken.filter(({ at }) => at >= since).map(({ moment }) => moment.log.log)]);
     for (const old of taken.filter(({ at }) => at < since)) {
-      const { past, ...moment } = old.moment;
-      if (past !== undefined) old.moment = moment;
-      if (!inUse.has(moment.log.log)) moment.log.log.forgetHeartbeats();
+      const { dump, log, objectLimit, choices, bytes } = old.moment;
+      old.moment = { dump, log, objectLimit, choices, bytes };
+      if (!inUse.has(log.log)) log.log.forgetHeartbeats();
     }
   }
 

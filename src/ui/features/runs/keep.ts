@@ -106,6 +106,11 @@ export class Keeper {
     const session = this.#session;
     const storage = new WorkStorage(CLUSTER_FORMAT, id);
     this.#opening++;
+    // The reader may go on to yet another cluster while the run's lesson is being opened.
+    let loadedRun: number | undefined;
+    const stopHearing = session.source.subscribe(({ type }) => {
+      if (type === 'loaded') loadedRun ??= session.mirror.run;
+    });
     try {
       const released = releasedWork().find(({ key }) => key === id);
       const kept = released ? undefined : await storage.take();
@@ -114,13 +119,15 @@ export class Keeper {
       this.#hasTriedToOpen = true;
       const { moment, summary } = cluster;
       const point = kept?.resume?.build === ENGINE_BUILD ? kept.resume.point : undefined;
-      if (!(await show(JSON.stringify({ ...moment, drafts: undefined }), point))) return 'notShown';
+      const isShown = await show(JSON.stringify({ ...moment, drafts: undefined }), point);
+      if (!isShown || loadedRun !== session.mirror.run) return 'notShown';
       if (summary.isOwn) markOwnFrom(session, session.mirror.run);
       this.#showDrafts(readDrafts(moment.drafts));
       const entry = this.#begin(session.mirror.run, summary.isOwn, released ? undefined : { id, storage });
       entry.newest = cluster;
       return 'shown';
     } finally {
+      stopHearing();
       this.#opening--;
       if (this.#entry?.storage !== storage) storage.close();
     }

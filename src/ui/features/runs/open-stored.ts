@@ -17,8 +17,12 @@ export async function resumeTab(session: Session): Promise<Outcome> {
   await migrateReleased();
   const { id } = workToResume() ?? {};
   const outcome = id === undefined ? 'gone' : await openHere(session, id);
-  if (outcome === 'gone') forgetPointers((pointer) => pointer.id === id);
-  return outcome;
+  if (outcome !== 'gone') return outcome;
+  forgetPointers((pointer) => pointer.id === id);
+  if (id === undefined || workToResume()?.id !== id) return 'gone';
+  // The tab cannot forget it, so a new start would only come here again.
+  session.past.setState({ loading: undefined, loaded: { type: 'loaded', name: TEXT.beforeReload, isCancelled: true } });
+  return 'notShown';
 }
 
 /** An exercise or an exam goes on in its own page. */

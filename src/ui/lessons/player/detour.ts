@@ -62,7 +62,7 @@ export const endDetour = (session: Session): Promise<void> =>
     noteReaderPause(session, detour.wasPaused);
   });
 
-/** Goes on with a detour after a reload. Only its own branch was saved, so the lesson forgets what came after the stop. */
+/** Goes on with a detour after a reload. A run may have only the detour's own branch, so the lesson forgets what came after the stop. */
 export function restoreDetour(session: Session, detour: Detour, { index, phase }: LessonPlace): void {
   const { auto, beat, start } = detour;
   holdLesson(session);
