@@ -32,7 +32,8 @@ export function ClusterRow({ cluster, onChange }: ClusterRowProps): ReactNode {
       session.view.setState({ dialog: null });
       return openListed(session, cluster);
     });
-  const download = (): Promise<void> => (isShown ? saveRun(session) : withCluster(({ moment }) => downloadRun(session, moment)));
+  const download = (): Promise<void> =>
+    isShown ? saveRun(session) : withCluster(({ moment }) => downloadRun(session, moment));
   const remove = (): Promise<void> => deleteCluster(cluster.id).then(onChange, () => setProblem(TEXT.notDeleted));
   return (
     <li className={styles.row} aria-current={isShown || undefined}>
