@@ -223,9 +223,9 @@ export class ClusterQueries {
   /** The files and the open ports of the user's computer. */
   laptop(): LaptopView {
     const { laptop } = this.kubectl();
-    const { files, ports } = laptop === undefined ? { files: [], ports: [] } : part('terminal').view(laptop);
+    const view = laptop === undefined ? { files: [], ports: [] } : part('terminal').view(laptop);
     const awaited = awaitedPaths(this.kubectl(), this.arrivingFiles());
-    return { files: [...new Set([...files, ...awaited])].sort(), ports };
+    return { ...view, files: [...new Set([...view.files, ...awaited])].sort() };
   }
 
   /** A file as the editor shows it. A save counts at once, also while the clock stands still. */

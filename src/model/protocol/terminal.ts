@@ -49,7 +49,7 @@ export interface Opened {
 }
 
 export interface ForwardedTo {
-  /** As `namespace/name`. */
+  /** Its key. */
   readonly pod: string;
   readonly node: string;
 }

@@ -17,11 +17,7 @@ export const nameOf = ({ is, name }: Private): string =>
   is === 'secret' ? `Secret ${name}`.trim() : SECRETS.login(name);
 
 /** Says so if a file that was just saved, with this run and these drafts, holds Secrets or logins. */
-export async function saySecretsInFile(
-  session: Session,
-  run: Run,
-  texts: readonly string[],
-): Promise<void> {
+export async function saySecretsInFile(session: Session, run: Run, texts: readonly string[]): Promise<void> {
   if (!hasOwnText(run) && run.branches === undefined && texts.length === 0) return;
   const engine = openBackgroundEngine();
   try {

@@ -67,7 +67,14 @@ export class Results {
   /** The next command comes after the result that the reader has seen, so its completions and the laptop's files are from there too. */
   answering(history: History, query: Query): SimulatedCluster {
     if (query.ask === 'terminal') return this.showing(history, query.id);
-    const isOfPrompt = ['completions', 'commandHistory', 'laptop', 'editedFiles', 'findingLines'].includes(query.ask);
+    const isOfPrompt = [
+      'completions',
+      'commandHistory',
+      'laptop',
+      'browserRequest',
+      'editedFiles',
+      'findingLines',
+    ].includes(query.ask);
     return (isOfPrompt ? this.aheadOf(history)?.copy : undefined) ?? history.cluster;
   }
 

@@ -46,7 +46,7 @@ export function* portForward(kubectl: Kubectl): Run {
   const remotes = yield* listenAll(
     kubectl,
     pairs.map((pair) => portsOf(pair, found.object, pod)),
-    { pod: `${found.namespace}/${pod.metadata.name}`, node: pod.spec.nodeName ?? '' },
+    { pod: `Pod/${found.namespace}/${pod.metadata.name}`, node: pod.spec.nodeName ?? '' },
   );
   const path = `/api/v1/namespaces/${found.namespace}/pods/${pod.metadata.name}/portforward`;
   for (;;) {

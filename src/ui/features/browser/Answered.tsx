@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { translatedOutput } from '../../../words/output.ts';
 import { useSession } from '../../session/context.ts';
 import { select } from '../../session/view.ts';
@@ -47,13 +48,12 @@ function Html({ address, html }: { readonly address: string; readonly html: stri
 export function StatusLine({ answer, page }: { readonly answer: Answer; readonly page: Page }): ReactNode {
   const session = useSession();
   const { endpoint, failure, atNode } = answer;
-  const pod = endpoint?.pod.replace(/^Pod\//, '') ?? '';
   return (
     <p className={styles.status}>
       <b className={page.status < 400 ? styles.good : styles.bad}>{page.status}</b>
       {endpoint && (
-        <button type="button" onClick={() => select(session, { type: 'object', key: `Pod/${pod}` })}>
-          {TEXT.answeredBy(pod.replace(/.*\//, ''), endpoint.node)}
+        <button type="button" onClick={() => select(session, { type: 'object', key: endpoint.pod })}>
+          {TEXT.answeredBy(splitKey(endpoint.pod).name, endpoint.node)}
         </button>
       )}
       {failure && <span>{REQUESTS.failure(failure)}</span>}
