@@ -136,7 +136,8 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isOfServer =
       (isWhole && NAMES_A_SERVER.test(purpose)) || (isArgument && NAMES_A_SERVER.test(flagBefore(before)));
     const hasPort = port !== undefined && (isWhole || isArgument);
-    const hasFormOfAddress = isUsed || ((isOfServer || hasPort) && isComplete && !isSecondChoice && !NO_NAME.test(host));
+    const hasFormOfAddress =
+      isUsed || ((isOfServer || hasPort) && isComplete && !isSecondChoice && !NO_NAME.test(host));
     if (isAddress || isLikely || isArgument)
       yield {
         host,

@@ -126,7 +126,6 @@ it.each(
 it.each(
   sampleInCi<[Record<string, string>, Partial<DrillArguments>, number]>(
     [
-      [{ CART_SERVER: 'cart', CART_PORT: '8080' }, {}, 2],
       [{ CART_HOST: 'cart', PEER_PORT: '81' }, {}, 2],
       [{ CART_HOST: 'cart', PEER_PORT: '81' }, { call: ['web=cart'] }, 0],
       [{ CART_HOST: 'cart', PORT: '8080', MAIL_HOST: 'smtp.acme.com', MAIL_PORT: '25' }, {}, 0],
@@ -137,6 +136,13 @@ it.each(
   const printed = await checked({ 'k8s/app.yaml': webWith(variables) + app('cart', { container: GRACEFUL }) }, flags);
   expect(printed.code).toBe(code);
   expect(printed.err.includes('Which port')).toBe(code === 2);
+});
+
+it('a port beside its host is the one that is called', async () => {
+  const web = webWith({ CART_SERVER: 'cart', CART_PORT: '8080' });
+  const { code, err } = await checked({ 'k8s/app.yaml': web + app('cart', { container: GRACEFUL }) });
+  expect(code).toBe(2);
+  expect(err).toContain('This call fails before any failure');
 });
 
 /** The word is in the name of the Service, and in those of its variables. */
