@@ -41,7 +41,7 @@ test('the map has the control plane before any story, and a long one scrolls und
   await expectLayer(page, 'components', true);
   await expect(apiServer(page)).toBeVisible();
 
-  await page.setViewportSize({ width: 1280, height: 400 });
+  await page.setViewportSize({ width: 1280, height: 340 });
   await page.goto('index.html?view=map&layers=traffic&paused&seed=2');
   await button(page, like('map.unfold')).click();
   const last = page.locator('[data-part="Service/default/kubernetes"]');
