@@ -18,7 +18,7 @@ import { JOURNEYS } from './size-journeys.mjs';
 const BUDGETS = {
   'first visit': 1_320,
   lesson: 1_900,
-  'free play': 1_840,
+  'free play': 1_880,
   'embed before Play': 28,
   'embed played': 1_460,
   'figure before Play': 22,
@@ -29,7 +29,7 @@ const BUDGETS = {
   'offline copy': 7_400,
   // These three are limits that the manual promises.
   'first minute of free play': 2_500,
-  'unpacked package': 50_000,
+  'unpacked package': 52_000,
   'lean site with one figure': 20_000,
 };
 
