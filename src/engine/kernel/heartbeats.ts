@@ -58,7 +58,7 @@ export interface HeartbeatsDump {
   readonly interruptedAt: number | null;
   readonly isWatched: boolean;
   readonly shown?: HeartbeatSkipping['shown'];
-  readonly areEndpointsWatched?: boolean;
+  readonly areEndpointsRead?: boolean;
   readonly heartbeats: readonly (readonly [name: string, sentAt: number, skippedAt: number | null])[];
   readonly sleepers?: readonly (readonly [name: string, sleeper: Sleeper])[];
 }
@@ -71,7 +71,7 @@ export interface HeartbeatsDump {
 export class Heartbeats implements HeartbeatSkipping {
   isWatched: boolean;
   shown: HeartbeatSkipping['shown'];
-  areEndpointsWatched: boolean;
+  areEndpointsRead: boolean;
   /** Null if nothing has ever interrupted the quiet. */
   private interruptedAt: number | null;
   private readonly byName = new Map<string, Heartbeat>();
@@ -86,28 +86,28 @@ export class Heartbeats implements HeartbeatSkipping {
       heartbeats = [],
       sleepers,
       shown,
-      areEndpointsWatched = false,
+      areEndpointsRead = false,
     }: Partial<HeartbeatsDump>,
   ) {
     this.kernel = kernel;
     this.interruptedAt = interruptedAt;
     this.isWatched = isWatched;
     this.shown = shown;
-    this.areEndpointsWatched = areEndpointsWatched;
+    this.areEndpointsRead = areEndpointsRead;
     this.sleepers = new Map(sleepers);
     for (const [name, sentAt, skippedAt] of heartbeats) this.byName.set(name, { sentAt, skippedAt });
   }
 
   dump(): HeartbeatsDump {
     const heartbeats = [...this.byName].map(([name, { sentAt, skippedAt }]) => [name, sentAt, skippedAt] as const);
-    const { interruptedAt, isWatched, shown, areEndpointsWatched } = this;
+    const { interruptedAt, isWatched, shown, areEndpointsRead } = this;
     return {
       interruptedAt,
       isWatched,
       heartbeats,
       sleepers: [...this.sleepers],
       ...(shown && { shown }),
-      ...(areEndpointsWatched && { areEndpointsWatched }),
+      ...(areEndpointsRead && { areEndpointsRead }),
     };
   }
 

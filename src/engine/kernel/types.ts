@@ -153,8 +153,8 @@ export interface HeartbeatSkipping {
   watch(): void;
   /** Absent unless Leases were read since the last skip. `listedAt` is the revision of the first such list. */
   shown: { readonly listedAt?: number } | undefined;
-  /** Somebody watches Endpoints, so the changes of a large Service are no longer collected. */
-  areEndpointsWatched: boolean;
+  /** Somebody has read or watched Endpoints, so the changes of a large Service are no longer collected. */
+  areEndpointsRead: boolean;
 }
 
 /** A write that waits in the backlog, with its time and the program that made it. */

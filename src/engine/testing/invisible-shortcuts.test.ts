@@ -3,7 +3,7 @@
 /** Watches, reads and `why` give the same states and causes with and without shortcuts, for pods of all kinds. */
 
 import { describe, expect, it } from 'vitest';
-import type { ClusterRole, Event, Lease, Node, Pod } from '../../model/api/generated/types.ts';
+import type { ClusterRole, Endpoints, Event, Lease, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { timeOf } from '../api/time.ts';
 import { isConfigured } from '../components/apiserver/flow-control/entry-points.ts';
@@ -293,6 +293,26 @@ it('replicas get their own mounts and the newest settings', () => {
   const copies = cluster.list('Pod', 'default').filter(({ metadata }) => metadata.labels?.app === 'copies');
   const logs = copies.map(({ metadata }) => cluster.logs('default', metadata.name)).sort();
   expect(logs).toEqual([...Array(3).fill('one one\n'), ...Array(3).fill('two two\n')]);
+});
+
+it.each<[string, (cluster: SimulatedCluster) => unknown]>([
+  ['get', (cluster) => cluster.get('Endpoints', 'default', 'many')],
+  [
+    'a request',
+    (cluster) => cluster.request({ method: 'GET', path: '/api/v1/namespaces/default/endpoints/many' }).body,
+  ],
+])('the Endpoints of a large Service are current for whoever polls them with %s', (_how, read) => {
+  const cluster = createCluster({ workers: 1 });
+  const spec = { replicas: 60, selector: { matchLabels: { app: 'many' } }, template: servers('many') };
+  cluster.apply([{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'many' }, spec }, service('many')]);
+  cluster.advance(60_000);
+  const addresses = () => (read(cluster) as Endpoints).subsets?.[0]?.addresses?.map(({ ip }) => ip);
+  expect(addresses()).toHaveLength(60);
+  for (const { metadata, status } of cluster.list('Pod', 'default').slice(0, 3) as Pod[]) {
+    cluster.request({ method: 'DELETE', path: `${PODS}/${metadata.name}` });
+    cluster.advance(500);
+    expect(addresses()).not.toContain(status?.podIP);
+  }
 });
 
 const LEASES = '/apis/coordination.k8s.io/v1/leases';

@@ -6,8 +6,12 @@ type Shortcuts = Pick<Env, 'heartbeats' | 'backlog'>;
 /** Longer than an API server remembers the changes of Leases: for 75 seconds, or the last hundred of them. */
 const HISTORY_MS = 90_000;
 
-/** A read of Leases shows a skipped renewal once. The renewals after it are stored, each with a version of its own. */
+/**
+ * A read of Leases shows a skipped renewal once. The renewals after it are stored, each with a version of its own.
+ * Whoever reads Endpoints may be polling them, so they are no longer delayed.
+ */
 export function noteRead({ heartbeats }: Shortcuts, kind: string): void {
+  if (kind === 'Endpoints' && heartbeats) heartbeats.areEndpointsRead = true;
   if (kind !== 'Lease' || heartbeats === undefined) return;
   heartbeats.interrupt(HISTORY_MS);
   heartbeats.shown ??= {};
@@ -22,5 +26,5 @@ export function noteListOfLeases({ heartbeats }: Shortcuts, revision: number): v
 export function noteWatch({ heartbeats, backlog }: Shortcuts, kind?: string): void {
   backlog?.watch();
   if (kind === undefined || kind === 'Lease') heartbeats?.watch();
-  if (kind === 'Endpoints' && heartbeats) heartbeats.areEndpointsWatched = true;
+  if (kind === 'Endpoints' && heartbeats) heartbeats.areEndpointsRead = true;
 }

@@ -23,7 +23,7 @@ const shortcutsOf = ({ heartbeats, backlog }: Kernel, { path }: RestRequest): nu
   [
     heartbeats?.isQuiet,
     !heartbeats?.isWatched,
-    !heartbeats?.areEndpointsWatched,
+    !heartbeats?.areEndpointsRead,
     /\/events\b/.test(path) ? !backlog?.isWatched : backlog?.isBusy,
   ].filter(Boolean).length;
 

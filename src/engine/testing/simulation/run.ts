@@ -129,6 +129,8 @@ class Run {
     const { cluster } = this;
     const healedAt = cluster.now;
     const wait = (ms: number): void => this.perform({ do: 'wait', ms });
+    // The checks read Endpoints, which ends a shortcut, so the copy has to end it too.
+    for (const one of [cluster, this.copy]) one?.list('Endpoints');
     const wrong = converge(cluster, wait, (act) => this.perform(act));
     if (wrong !== undefined) fail('a healed cluster comes to what was asked for', wrong);
     this.convergedMs = cluster.now - healedAt;

@@ -15,10 +15,10 @@ export interface Batch {
 const PAUSE_MS = 2_000;
 const LONGEST_MS = 30_000;
 
-/** Whether a Service that selects by this label collects changes. None does once somebody watches Endpoints. */
+/** Whether a Service that selects by this label collects changes. None does once somebody has read Endpoints. */
 export const isBatched = (context: ControllerContext, label: string): boolean =>
   takesShortcuts(context) &&
-  !context.shortcuts?.heartbeats?.areEndpointsWatched &&
+  !context.shortcuts?.heartbeats?.areEndpointsRead &&
   context.store('pods').keysBy('label', label).size > LARGE.podsOfService;
 
 export const dueAt = ({ firstAt, lastAt }: Batch): number => Math.min(lastAt + PAUSE_MS, firstAt + LONGEST_MS);
