@@ -78,11 +78,13 @@ function Editor() {
     () =>
       'mistakes' in result
         ? result.mistakes.map(({ line, what }) => ({ line, message: what, severity: 'error' as const }))
-        : (objections ?? []).map(({ stop, path, text: message }) => ({
-            line: lineIn(settled, `stops[${stop}].${path}`),
-            message,
-            severity: 'warning' as const,
-          })),
+        : [
+            ...(objections ?? []).map(({ stop, path, text: what }) => ({
+              line: lineIn(settled, `stops[${stop}].${path}`),
+              what,
+            })),
+            ...result.notes,
+          ].map(({ line, what }) => ({ line, message: what, severity: 'warning' as const })),
     [result, objections, settled],
   );
   useEffect(() => editor && markLines(editor, remarks), [editor, remarks]);

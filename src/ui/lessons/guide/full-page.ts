@@ -26,8 +26,15 @@ export const openedText = (session: Session): string =>
 
 /** Plays a lesson's text; one with mistakes goes to the editor, which shows them. */
 export async function playLesson(session: Session, text: string): Promise<void> {
-  if (await openLesson(session, text)) showColumn(session);
-  else openLessonEditor(session, text);
+  if (!(await openLesson(session, text))) return openLessonEditor(session, text);
+  showColumn(session);
+  await sayRemovedOption(session, text);
+}
+
+/** A notice has room for the first one. The editor marks them all. */
+async function sayRemovedOption(session: Session, text: string): Promise<void> {
+  const read = (await import('../player/reading.ts')).read(text);
+  if ('notes' in read && read.notes[0]) say(session, read.notes[0].message);
 }
 
 /** Plays the lesson that the address names; with `#edit` it is put into the editor too. */
@@ -44,6 +51,7 @@ export async function playLessonOfAddress(session: Session): Promise<void> {
   else if (!(await openLesson(session, found.source, { id: found.id, seed, version })))
     openLessonEditor(session, String(found.source));
   else if (isEdited) editLesson(session);
+  else if (typeof found.source === 'string') await sayRemovedOption(session, found.source);
 }
 
 /** Writes what was done so far into the editor, as a lesson. */
