@@ -4,11 +4,9 @@ import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import type { LostTask } from '../../../lessons/homework/lost-tasks.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { award, correct } from './marking.ts';
+import { award, awardAll, correct, tickedIn } from './marking.ts';
 import styles from './marks.module.css';
 import { TEXT } from './text.ts';
-
-const tickedIn = (row: Row): LostTask[] => undecidedIn(row).filter(({ wasTicked }) => wasTicked);
 
 /** Says that some hand-ins are marked by other rules than their students saw. */
 export function EarlierRules({ rows }: { readonly rows: readonly Row[] }) {
@@ -16,16 +14,13 @@ export function EarlierRules({ rows }: { readonly rows: readonly Row[] }) {
   const earlier = rows.filter(({ work }) => work && isOfEarlierRules(work)).length;
   if (earlier === 0) return null;
   const count = rows.flatMap(tickedIn).length;
-  const awardAll = (): void => {
-    for (const row of rows) award(session, row, tickedIn(row));
-  };
   return (
     <div className={styles.lost} data-undecided={count > 0}>
       <p>
         {HOMEWORK.earlierRules(earlier)} {count > 0 && TEXT.mark.lost(count)}
       </p>
       {count > 1 && (
-        <Button small onClick={awardAll}>
+        <Button small onClick={() => awardAll(session, rows)}>
           {TEXT.mark.awardAll(count)}
         </Button>
       )}

@@ -8,6 +8,7 @@ import {
   type HandedFile,
   type Row,
   rowsOf,
+  undecidedIn,
   withCorrections,
   withFailure,
   withGrade,
@@ -185,6 +186,13 @@ export function award(session: Session, row: Row, lost: readonly LostTask[]): vo
   for (const { item } of lost)
     if (stored[item.label]?.points === undefined) keepCorrections(row.work, { [item.label]: { points: item.points } });
   showCorrections(session, row.work.student);
+}
+
+/** The lost tasks that the student saw ticked off, and about which the teacher has yet to decide. */
+export const tickedIn = (row: Row): LostTask[] => undecidedIn(row).filter(({ wasTicked }) => wasTicked);
+
+export function awardAll(session: Session, rows: readonly Row[]): void {
+  for (const row of rows) award(session, row, tickedIn(row));
 }
 
 /** Brings the table up to date with the corrections that the browser keeps, of one student or of all. */
