@@ -113,6 +113,23 @@ it.each([
   expect(rowOf(new Student(lesson).type(line, 2).handIn(), lesson).points).toEqual([points]);
 });
 
+it.each<[object, string, number]>([
+  [{ ran: 'cat' }, 'cat .kube/config', 1],
+  [{ ran: 'cat' }, 'cat missing', 0],
+  [{ ran: 'curl' }, 'curl -sS localhost:1', 0],
+  [{ ran: 'cat', contains: 'clusters' }, 'cat clusters', 0],
+  [{ any: [[{ ran: 'ls' }], { ran: 'cat' }] }, 'ls missing; cat missing', 0],
+  [{ any: [[{ ran: 'ls' }], { ran: 'cat' }] }, 'ls', 1],
+  [{ ran: 'cat', contains: 'No such file' }, 'cat missing', 1],
+  [{ ran: 'cat', strict: false }, 'cat missing', 1],
+  [[{ ran: 'ls' }, { ran: 'cat', count: 0 }], 'cat missing; ls', 0],
+  [{ ran: 'kubectl create configmap' }, `${CREATE} --dry-run=client -o yaml`, 0],
+  [{ ran: 'kubectl create configmap' }, 'kubectl create configmap --help', 0],
+])('a task with %j gives %s %i points', (until, line, points) => {
+  const lesson = lessonWith({ until, solution: ['ls; cat .kube/config'] });
+  expect(rowOf(new Student(lesson).type(line, 2).handIn(), lesson).points).toEqual([points]);
+});
+
 it.each([
   ['kubectl create deployment web --image=nginx --dry-run=client -o yaml', 1],
   ['kubectl create deployment --help', 0],

@@ -84,7 +84,7 @@ const COUNTED: Fields & Record<Measure, Schema> = {
   strict: {
     type: 'boolean',
     description:
-      '"output" also ignores the manifest that a dry run prints, and text that is only echoed. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs. In tasks and goals, it is the default for a Deployment’s template, and for "output" unless the solution has a dry run or an `echo`.',
+      '"output" also ignores the manifest that a dry run prints, and text that is only echoed. "ran" recognizes the errors of every program, and not only those of kubectl and Helm. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs. In tasks and goals, it is the default for "ran", for a Deployment’s template, and for "output" unless the solution has a dry run or an `echo`.',
   },
   literal: removed('"ran" goes by what the shell has run, and two spellings of one image are equal.'),
   fromFirstLook: removed('"writes" counts from the start of the stop.'),
