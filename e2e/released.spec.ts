@@ -1,9 +1,11 @@
 /** The released samples that only a whole page can read. The unit tests with `released` in their names have the others. */
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import mqtt from 'mqtt';
 import { EXAMPLE } from '../src/lessons/homework/test-example.ts';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { classMessages, type KeptByTab, keptBy, sample } from '../src/server/test-released.ts';
+import { toolTab } from './dock.ts';
 import { hold } from './hold.ts';
 import { apiServer, button, node, object } from './locators.ts';
 import { test } from './own-server.ts';
@@ -38,6 +40,7 @@ test.describe('storage.json of 17140cd0', () => {
     await page.goto('index.html');
     await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
     await expect(object(page, 'Pod', 'blog-').first()).toBeVisible();
+    await toolTab(page, 'editor').click();
     await expect(page.getByRole('textbox', { name: say('editor.manifest') })).toContainText('name: my-operator');
   });
 
