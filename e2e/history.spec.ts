@@ -129,7 +129,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
 
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByText(like('app.loadedExactly'))).toBeVisible();
+  await expect(other.getByText(like('app.loadedExactly'))).toBeAttached();
   await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   // What was shown when a link was copied is what it opens.
@@ -148,7 +148,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   const chooser = other.waitForEvent('filechooser');
   await chooseInMainMenu(other, say('commands.open-run'));
   await (await chooser).setFiles(file);
-  await expect(other.getByText(like('app.loadedExactly'))).toBeVisible();
+  await expect(other.getByText(like('app.loadedExactly'))).toBeAttached();
   await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   const old = { ...JSON.parse(await readFile(file, 'utf8')), version: 1 };

@@ -77,6 +77,7 @@ test('a class is asked about once, and its students get stand-ins', { tag: '@lon
 }) => {
   await page.goto(`${own.url}index.html?seed=1`);
   await button(page, pattern`^${say('commands.present')}`).click();
+  await expect(button(page, say('app/presenter.moreTools'))).toBeVisible();
   await page.keyboard.press('c');
   await button(page, say('teach/room.start')).click();
   await expect(page.getByText(say('teach/room.following', { count: 0 }))).toBeVisible();
