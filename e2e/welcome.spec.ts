@@ -39,6 +39,7 @@ test('the editor explains a Compose file, its variables, and a pod that cannot c
   expect(await result.innerText()).not.toContain('@@');
   await result.getByText(say('editor.wholeError')).click();
   expect(await result.innerText()).toContain('@@');
+  await page.keyboard.press('Escape');
   await write(page, COMPOSE);
   await lessonLink(page).click();
   await expect(page).toHaveTitle(pattern`${builtIn('first-manifest').title}`);
