@@ -66,8 +66,8 @@ test('the terminal coaches, until the next command', async ({ page }) => {
 test('a Compose file among other files is opened and recognised', { tag: '@long' }, async ({ page }) => {
   await add(page, say('free-play.add.yaml'));
   const file = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) });
-  await page
-    .locator('input[type=file][multiple]')
-    .setInputFiles([file('ci.yml', 'on: push'), file('compose.yml', COMPOSE)]);
+  await button(page, say('editor.openAny')).click();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, say('editor.open')).click()]);
+  await chooser.setFiles([file('ci.yml', 'on: push'), file('compose.yml', COMPOSE)]);
   await expect(lessonLink(page)).toBeVisible();
 });
