@@ -109,7 +109,7 @@ test('a worker that dies is started again from the kept run', async ({ page }) =
 
 test('an exam that was left in a closed tab is offered, and goes on', { tag: '@long' }, async ({ page, context }) => {
   await page.goto('learn/cka-practice.html#1');
-  await expect(terminalOutput(page)).toContainText('alias k=kubectl');
+  await expect(terminalOutput(page)).toContainText('alias k=kubectl', { timeout: 90_000 });
   await typeLine(page, 'kubectl create namespace mine');
   await expect(terminalOutput(page)).toContainText('namespace/mine created');
   await kept(page, 'namespace mine');

@@ -15,7 +15,8 @@ export function nameOf({ lesson, workloads }: Summary): string {
 export function factsOf({ nodes, actions, branches, drafts, isOwn, lesson }: Summary): string[] {
   return [
     nodes !== undefined && TEXT.nodes(nodes),
-    TEXT.actions(actions),
+    // A lesson's own actions are among them.
+    lesson === undefined && TEXT.actions(actions),
     branches > 1 && TEXT.branches(branches),
     drafts > 0 && TEXT.drafts(drafts),
     !isOwn && lesson === undefined && TEXT.foreign,

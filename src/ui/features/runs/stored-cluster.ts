@@ -37,12 +37,12 @@ export interface Contents {
 }
 
 export function storedCluster(moment: Moment, isOwn: boolean, contents: Contents): StoredCluster {
-  const { inputs, until, branches, drafts } = moment;
+  const { inputs, until, branches, drafts, setUp } = moment;
   const summary: Summary = {
     ...contents,
     savedAt: Date.now(),
     isOwn,
-    actions: inputs.filter(({ joins }) => !joins).length,
+    actions: inputs.slice(setUp).filter(({ joins }) => !joins).length,
     branches: 1 + (branches?.others.length ?? 0),
     drafts: drafts?.tabs.filter(({ isUntouched }) => !isUntouched).length ?? 0,
     ageMs: until.at,
