@@ -25,7 +25,7 @@ export function createSession(source: ClusterSource): Session {
     camera: createImmerStore<Cameras>({}),
     trail: createImmerStore<{ readonly hops: readonly Hop[] }>({ hops: [] }),
     direction: createImmerStore<Direction>({}),
-    said: createImmerStore<{ readonly text: string | undefined }>({ text: undefined }),
+    said: createImmerStore<{ readonly text: string | undefined; readonly underWay?: string }>({ text: undefined }),
     closed: closing.signal,
     close() {
       closing.abort();

@@ -18,3 +18,17 @@ export function say(session: Session, text: string): void {
   session.said.setState({ text });
   notice.timer = setTimeout(() => session.said.setState({ text: undefined }), FOUND_MS + WORD_MS * wordCount(text));
 }
+
+/** Work that ends sooner than this needs no word. */
+const BLINK_MS = 400;
+
+/** Says what is being done, for as long as it takes. */
+export async function sayWhile<Result>(session: Session, underWay: string, work: Promise<Result>): Promise<Result> {
+  const timer = setTimeout(() => session.said.setState({ underWay }), BLINK_MS);
+  try {
+    return await work;
+  } finally {
+    clearTimeout(timer);
+    session.said.setState({ underWay: undefined });
+  }
+}

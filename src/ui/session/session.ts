@@ -28,7 +28,7 @@ export interface Session {
   /** What a lesson asks of the diagram. */
   readonly direction: ImmerStore<Direction>;
   /** What the page says about an action of its own, for as long as it takes to read. */
-  readonly said: ImmerStore<{ readonly text: string | undefined }>;
+  readonly said: ImmerStore<{ readonly text: string | undefined; readonly underWay?: string }>;
   /** Aborted by `close`. Whatever subscribes to something outside the session stops when it is. */
   readonly closed: AbortSignal;
   /** Closes the source, and lets go of the document and the preferences. */

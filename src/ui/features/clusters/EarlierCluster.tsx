@@ -26,7 +26,7 @@ export default function EarlierCluster(): ReactNode {
   if (last === undefined) return null;
   const acts = (
     <>
-      <Button small onClick={() => void openListed(session, last)}>
+      <Button small look="primary" onClick={() => void openListed(session, last)}>
         {TEXT.open}
       </Button>
       <Button small look="plain" onClick={() => session.view.setState({ dialog: 'clusters' })}>

@@ -4,12 +4,9 @@ import { hasOwnText, needsChoice, type Shareable } from '../../../model/runs/sha
 import { openBackgroundEngine } from '../../session/background-engine.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { guideOf } from '../../session/guide.ts';
-import { say } from '../../session/said.ts';
+import { sayWhile } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { askAboutSecrets, mayShare, SHARE } from '../../session/sharing.ts';
-
-/** A long run has to be replayed first. */
-const SAYS_WORKING_AFTER_MS = 1_500;
 
 /** The run up to the shown moment, before the user has chosen. Rejects if they keep the copy of a real cluster private. */
 export async function prepare(session: Session, sight?: object): Promise<Shareable> {
@@ -23,11 +20,10 @@ export async function prepare(session: Session, sight?: object): Promise<Shareab
 
 export async function shareableOf(session: Session, run: Run): Promise<Shareable> {
   const engine = openBackgroundEngine();
-  const timer = setTimeout(() => say(session, SHARE.looking), SAYS_WORKING_AFTER_MS);
   try {
-    return await engine.call('sharing', 'shareable', { run, published: guideOf(session)?.written });
+    const looking = engine.call('sharing', 'shareable', { run, published: guideOf(session)?.written });
+    return await sayWhile(session, SHARE.looking, looking);
   } finally {
-    clearTimeout(timer);
     engine.close();
   }
 }

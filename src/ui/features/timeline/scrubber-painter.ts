@@ -1,5 +1,6 @@
 import type { Mark } from '../../../model/cluster.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
+import { areUsersFailing } from '../../../scene/health/shortfall.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
 import { resolveColours } from './palette.ts';
 import { type RunScale, runScale } from './run-scale.ts';
@@ -96,7 +97,9 @@ export class ScrubberPainter extends Strip {
     const failures = requests.filter(({ isBad }) => isBad);
     for (const [i, { from, to }] of failures.entries()) {
       const next = failures[i + 1]?.from ?? Number.POSITIVE_INFINITY;
-      fill(bad, xOf(from), xOf(next - to <= LUCKY_MS ? next : to));
+      // The newest requests are still waiting, and count only once they have failed.
+      const goesOn = i === failures.length - 1 && mirror.now >= newest && areUsersFailing(mirror);
+      fill(bad, xOf(from), xOf(goesOn ? newest : next - to <= LUCKY_MS ? next : to));
     }
     const isInUse = this.#held || this.#isPointedAt;
     if (isInUse) for (const { at } of marks) dot(ink, at, DOT);

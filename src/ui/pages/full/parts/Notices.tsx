@@ -241,7 +241,14 @@ function Earlier() {
 
 function Said() {
   const session = useSession();
-  const text = useStore(session.said, (state) => state.text);
+  const { text, underWay } = useStore(session.said);
+  if (underWay !== undefined) {
+    return (
+      <Notice icon="clock" acts={<progress aria-label={underWay} />}>
+        {underWay}
+      </Notice>
+    );
+  }
   if (text === undefined) return null;
   return (
     <Notice icon="check" kind="remark">
