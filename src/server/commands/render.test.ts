@@ -93,8 +93,8 @@ it('a lesson is drawn at its end, or at a step with its sentence', async () => {
 
 it('a saved run is drawn at its end, or at a step', async () => {
   const saved = 'src/testing/testdata/released/deploy-and-node-death.json';
-  expect(await render(saved)).toContain('is NotReady');
-  expect(await render(saved, { step: '1' })).not.toContain('is NotReady');
+  expect(await render(saved)).toContain('kind-worker NotReady');
+  expect(await render(saved, { step: '1' })).not.toContain('kind-worker NotReady');
 });
 
 it('a figure is drawn from its block in a Markdown file', async () => {
