@@ -12,15 +12,15 @@ import { folderWith, printedBy } from './test-command.ts';
 const FOLDER = `${SAMPLES}2b3f78eb/`;
 const pathsOf = (...names: string[]): string[] => names.map((name) => FOLDER + name);
 
-it('the lessons and the figures whose results were right pass the check', async () => {
-  const files = pathsOf('calls.lesson.yaml', 'calls.figure.yaml');
+it('the lesson whose results were right passes the check', async () => {
+  const files = pathsOf('calls.lesson.yaml');
   const { code, out } = await printedBy(() => check({ files, seeds: 1 }));
   expect([code, files.filter((file) => !out.includes(file))]).toEqual([0, []]);
 });
 
 // A figure in another language needs the built command.
-it('the figures in Chinese and in German pass the check', { tags: 'long' }, () => {
-  const files = pathsOf('architecture.figure.yaml', 'site/index.html');
+it('the figures, which are in Chinese and in German, pass the check', () => {
+  const files = pathsOf('calls.figure.yaml', 'architecture.figure.yaml', 'site/index.html');
   const { status, stdout } = spawnSync(process.execPath, ['bin/kube-orrery.mjs', 'check', ...files]);
   expect([status, files.filter((file) => !String(stdout).includes(file))]).toEqual([0, []]);
 });
