@@ -62,7 +62,7 @@ export function addCalls(map: MapDrawing): CallTracks {
       // Only one that comes straight down has room for a head.
       const hasHead = isNext && !isCrossed && (points.at(-2)?.y ?? tip.y) < tip.y - px(14);
       sheet.lines(`call/${id}`, [
-        line(points, { stroke: isRed ? BAD : hue, strokeWidth: width, radius: 12 }),
+        line(points, { stroke: isRed ? BAD : hue, strokeWidth: width, radius: 12, isDashed: isRed }),
         hasHead && arrowhead(tip, isRed ? BAD : hueIn(row, row.colour)),
       ]);
     }

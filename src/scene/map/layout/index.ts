@@ -61,7 +61,7 @@ export interface PlacedColumn extends Column {
 
 const MOST_COLUMNS = 6;
 const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, forAll: 400, alone: 700 };
-const PLANE = { least: 400, most: 600 };
+const PLANE = { least: 380, most: 600 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
 const BELOW_PLATES = { usual: 20, steady: 10 };
