@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { damaged } from '../../engine/testing/arbitrary-text.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { readRun, runFromPayload, runToPayload } from './run-file.ts';
 
 const files = ['deploy-and-node-death', 'ha-etcd-five'].map((name) =>
@@ -17,11 +18,13 @@ const altered = fc
   });
 
 /** What is taken can be saved and read again; what is not is refused by a sentence of ours, not by an accident. */
-async function isReadOrRefused(read: () => unknown): Promise<void> {
+async function isReadOrRefused(read: () => Run | Promise<Run>): Promise<void> {
   await Promise.resolve()
     .then(read)
     .then(
-      (run) => expect(JSON.stringify(readRun(JSON.stringify(run)))).toBe(JSON.stringify(run)),
+      // `removed` tells of the conversion, so a run that has been converted already has none.
+      (run) =>
+        expect(JSON.stringify(readRun(JSON.stringify(run)))).toBe(JSON.stringify({ ...run, removed: undefined })),
       (error: Error) => expect(error.name).not.toMatch(/^(Type|Range|Syntax|InvalidCharacter)Error$/),
     );
 }
