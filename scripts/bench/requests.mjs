@@ -60,7 +60,7 @@ async function reader(page, base, seed, { perSecond, at = ASKED_AT }) {
       await page.getByRole('textbox', { name: 'Manifest' }).fill(APP.replace('nginx:1.27', 'nginx:1.28'));
       await page.waitForTimeout(SETTLING_MS);
       await count(() => page.keyboard.press('Control+Enter').then(() => page.waitForTimeout(2 * SETTLING_MS)));
-      await page.getByRole('button', { name: 'Close the panel' }).click();
+      await page.getByRole('button', { name: 'Close: Editor' }).click();
       await page.mouse.move(0, 0);
     },
     hasNext: () => nextKey.isVisible(),

@@ -8,7 +8,7 @@ import { nextStep } from '../run/story-controls.mjs';
 
 const PATH = 'docs/images/story.gif';
 const MOST_BYTES = 2_000_000;
-const WINDOW = { width: 1360, height: 720 };
+const WINDOW = { width: 1360, height: 860 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
 /** The film ends on an answer of up to 40 words. */

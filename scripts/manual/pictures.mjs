@@ -57,7 +57,7 @@ async function followEngineers(page, button) {
   await page.getByRole('textbox', { name: 'Manifest' }).fill(manifests);
   await button(/^Apply$/).click();
   await skipToResult(page);
-  await button('Close the panel').click();
+  await button('Close: Editor').click();
   await page.getByText('Map', { exact: true }).first().click();
   const users = button(/^Users:/);
   await take('users', users.locator('xpath=ancestor-or-self::*[@data-id][1]'), { control: button('Send requests') });

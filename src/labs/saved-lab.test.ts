@@ -18,7 +18,11 @@ it('a lab of format 1 opens with its cluster, its files and its history', () => 
   const host = new TestHost();
   host.send({ type: 'load', run });
   host.pass();
-  expect(host.ask({ ask: 'laptop' })).toEqual({ files: ['web.yaml'], ports: [8080] });
+  expect(host.ask({ ask: 'laptop' })).toEqual({
+    files: ['web.yaml'],
+    ports: [8080],
+    forwards: { 8080: { node: 'kind-worker', pod: expect.stringMatching(/^Pod\/default\/web-/) } },
+  });
   expect(host.ask({ ask: 'commandHistory', id: '1' })).toContain('kubectl apply -f web.yaml');
   expect(host.ask({ ask: 'terminal', id: rest.terminal, since: 0 }).text).toContain('kind-worker2');
 });
