@@ -46,9 +46,12 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** A test that replaces modules or globals, or changes the language or the preferences, needs a process of its own. */
+/**
+ * A test that replaces modules or globals, or changes the language or the preferences, needs a process of its own. So
+ * does one that listens for warnings, because a process gives each of them only once.
+ */
 const needsIsolation = (file: string): boolean =>
-  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState|testing\/\w+\/languages\.ts/.test(
+  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|spyOn\(console, 'warn'\)|\bpreferences\.setState|testing\/\w+\/languages\.ts/.test(
     readFileSync(file, 'utf8'),
   );
 
