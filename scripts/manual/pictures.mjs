@@ -60,7 +60,10 @@ async function followEngineers(page, button) {
   await button('Close: Editor').click();
   await page.getByText('Map', { exact: true }).first().click();
   const users = button(/^Users:/);
-  await take('users', users.locator('xpath=ancestor-or-self::*[@data-id][1]'), { control: button('Send requests') });
+  await take('users', users.locator('xpath=ancestor-or-self::*[@data-id][1]'), {
+    control: button('Send requests'),
+    margin: 14,
+  });
   await button('Send requests').click();
 
   const plug = button(/^Pull the plug of kind-worker2$/);
@@ -72,7 +75,7 @@ async function followEngineers(page, button) {
   await users.click({ position: { x: 20, y: 20 } });
   await button(/^Details$/).click();
   await take('lost-requests', page.getByText('Since they started').locator('xpath=ancestor::section[1]'), {
-    margin: -4,
+    margin: 12,
   });
 }
 
