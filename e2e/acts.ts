@@ -26,7 +26,14 @@ export async function deployAndPause(page: Page): Promise<void> {
   await skipToResult(page);
   await expect(webService(page)).toBeVisible();
   await expect(nextStep(page)).toBeHidden();
+  await podsArrive(page);
 }
+
+/** A pod sets out so slowly that it seems to stand still, and a click would miss it. */
+const podsArrive = (page: Page): Promise<void> =>
+  page.locator('.react-flow__node').evaluateAll(async (boxes) => {
+    await Promise.allSettled(boxes.flatMap((box) => box.getAnimations()).map(({ finished }) => finished));
+  });
 
 /** Applies a text with the open editor of a paused page, and lets so many seconds pass. */
 export async function applyAndAdvance(page: Page, text: string, seconds: number): Promise<void> {

@@ -12,7 +12,7 @@ const why = (page: Page) =>
 async function deployAndSelectPod(page: Page): Promise<void> {
   await page.goto('index.html?seed=1');
   await deployAndPause(page);
-  await readyPod(page, 'web-').first().click();
+  await readyPod(page, 'web-').first().press('Enter');
 }
 
 test('a pod tells why it is there, back to the act, and what it led to', async ({ page }) => {

@@ -16,14 +16,14 @@ const NAMES: Readonly<Partial<Record<string, string>>> = TEXT.views;
 const nameOf = (address: string): string => NAMES[address] ?? address.replace(/^(node|pod\/default|pod)\//, '');
 
 /** Where the reader is, and the way out. */
-export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }): ReactNode {
+export function Breadcrumb(): ReactNode {
   const session = useSession();
   const address = useView((state) => state.address);
   const title = useStore(situationStore(session), (state) => state.title);
   const path = useMirror('frame', () => pathToView(session).join(' ')).split(' ');
   if (path.length < 2) return null;
   return (
-    <nav aria-label={TEXT.breadcrumb} className={isInBar ? styles.inBar : styles.onStage}>
+    <nav aria-label={TEXT.breadcrumb} className={styles.breadcrumb}>
       <Button look="word" icon="arrowLeft" label={TEXT.goOut} onClick={() => leaveView(session)} />
       <ol className={styles.crumbs}>
         {path.map((one, i) => (

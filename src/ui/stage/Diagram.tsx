@@ -29,7 +29,7 @@ export { layerItems, zoomItems } from './menu-items.ts';
 export { useFocus, useReaderFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
-export { Band, Breadcrumb };
+export { Band };
 export const VIEW_TITLES = TEXT.views;
 export type { AtRestProps } from './band/Words.tsx';
 
@@ -55,7 +55,7 @@ export interface DiagramProps {
   readonly scrollsWithPage?: boolean;
   /** Whether the band with the story's sentence stands below the picture. */
   readonly hasWords?: boolean;
-  /** False where the top bar has it. */
+  /** False where the view is not the reader's to leave. */
   readonly hasBreadcrumb?: boolean;
   /** Whether the band says what happens while no story is told. */
   readonly hasEvents?: boolean;

@@ -29,7 +29,7 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, usePast, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
 import { BottomBar } from './bars/BottomBar.tsx';
-import { TopBar, WIDE_BAR } from './bars/TopBar.tsx';
+import { TopBar } from './bars/TopBar.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { closeDetails, useShowsDetails } from './parts/details.ts';
 import { EndsDifferently, Notices } from './parts/Notices.tsx';
@@ -216,7 +216,6 @@ function Details() {
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
-  const hasBreadcrumb = !useMedia(WIDE_BAR);
   const menu = useSelectionMenu();
   const picture = usePast((state) => state.picture);
   return (
@@ -226,7 +225,6 @@ function Stage() {
           <Compare />
         ) : (
           <ClusterDiagram
-            hasBreadcrumb={hasBreadcrumb}
             hasWords={false}
             beside={menu}
             renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}

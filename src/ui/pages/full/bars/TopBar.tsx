@@ -1,5 +1,4 @@
 import { lazy, type ReactNode } from 'react';
-import { isMap } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { ActionButton } from '../../../features/actions/ActionButton.tsx';
 import { LABELS } from '../../../features/actions/labels.ts';
@@ -15,14 +14,10 @@ import { offerOf } from '../../../kit/offer.ts';
 import { MEDIUM, PHONE, useMedia } from '../../../kit/use-media.ts';
 import { ClassButton } from '../../../lessons/teach/ClassButton.tsx';
 import { useSession } from '../../../session/context.ts';
-import { useFaults, useIsOpening, usePlannedFaults, useView } from '../../../session/selectors.ts';
-import { Breadcrumb } from '../../../stage/Diagram.tsx';
+import { useFaults, useIsOpening, usePlannedFaults } from '../../../session/selectors.ts';
 import { TEXT } from '../parts/text.ts';
 import { compactItems, orreryItems, shareItems, showItems } from './menus.ts';
 import styles from './TopBar.module.css';
-
-/** In a narrower window the breadcrumb stands on the stage, and notices have a row of their own. */
-export const WIDE_BAR = '(min-width: 1200px)';
 
 const Connected = lazy(() => import('../../../features/bridge/Connected.tsx'));
 
@@ -50,7 +45,6 @@ export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
           </MenuButton>
         </h1>
         {!isCompact && <Main hasShow />}
-        {!isPhone && <WayOut />}
       </div>
       <div className={styles.middle}>{notices}</div>
       <div className={styles.end}>
@@ -135,11 +129,4 @@ function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
       <ActionButton id="present" look="word" />
     </>
   );
-}
-
-/** The way back to the map, from a close-up or from the tiles of a small cluster. */
-function WayOut(): ReactNode {
-  const isWide = useMedia(WIDE_BAR);
-  const isMapAsked = useView(({ address }) => isMap(address));
-  return isWide && !isMapAsked && <Breadcrumb isInBar />;
 }
