@@ -18,8 +18,25 @@ export interface Shareable {
   readonly others: readonly string[];
   /** Secrets whose values may come from an archive, in which nothing can be replaced. */
   readonly inArchives: readonly string[];
+  /** The hashes in names that depend on a replaced value. They must not leave either. */
+  readonly renamed?: readonly Renamed[];
   /** How `run` ends otherwise than the original. Absent if it behaves the same. */
   readonly changes?: Changes | undefined;
+}
+
+export interface Renamed {
+  /** What stands before the hash, such as the name of a Deployment. */
+  readonly name: string;
+  readonly was: string;
+  readonly is: string;
+}
+
+/** Any plain data, with the hashes that it has in the shared run. */
+export function withNewHashes<Value>(value: Value, renamed: readonly Renamed[] = []): Value {
+  if (renamed.length === 0 || value === undefined) return value;
+  const hashes = new Map(renamed.map(({ was, is }) => [was, is]));
+  const anyOld = new RegExp(`(?<![a-z\\d])(${[...hashes.keys()].join('|')})(?![a-z\\d])`, 'g');
+  return JSON.parse(JSON.stringify(value).replace(anyOld, (was) => hashes.get(was) ?? was));
 }
 
 export interface Changes extends Pick<LoadReport, 'differences' | 'missed'> {

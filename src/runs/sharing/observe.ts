@@ -14,6 +14,7 @@ import type { Act } from '../../model/protocol/act.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { decodeBase64 } from '../../model/text/base64.ts';
 import { Playhead, scriptOf } from '../history/playhead.ts';
+import { hashedObjectsOf } from './hashes.ts';
 import { stringsIn } from './texts.ts';
 
 /** `entered` is how many inputs had been entered by then. */
@@ -37,6 +38,8 @@ export interface Observation {
   readonly seen: readonly Seen[];
   /** Just before each input. */
   readonly checkpoints: readonly Checkpoint[];
+  /** The keys of the objects that are named after a hash. */
+  readonly hashed: readonly string[];
 }
 
 interface Checkpoint {
@@ -91,7 +94,7 @@ export function observe(run: Replayed, known: readonly Observation[] = []): Obse
     // A run that stops the engine is the one that a report is about. What it has done until then is known.
     stopIfPartMissed();
   }
-  return { run, seen, checkpoints };
+  return { run, seen, checkpoints, hashed: hashedObjectsOf(cluster) };
 }
 
 const isSame = (one: unknown, other: unknown): boolean =>

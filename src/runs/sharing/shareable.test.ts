@@ -2,9 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { encodeBase64, hash32 } from '../../engine/cluster.ts';
+import { bySuite } from '../../engine/testing/effort.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { Run } from '../../model/runs/run.ts';
-import type { Shareable } from '../../model/runs/sharing.ts';
+import { type Shareable, withNewHashes } from '../../model/runs/sharing.ts';
 import { decodeBase64 } from '../../model/text/base64.ts';
 import { runUpToHere } from '../saving/run-of.ts';
 import { open, Player } from '../saving/test-runs.ts';
@@ -161,4 +163,36 @@ it("a saved file's Secrets are also those of its drafts and unread files", () =>
   );
   const run = played([{ act: 'saveFile', path: 'a.yaml', text: `${file}` }]).save();
   expect(privateIn(run, [`${draft}`]).map(({ name }) => name)).toEqual(['draft', 'file']);
+});
+
+describe('names', () => {
+  const placesIn = ({ cluster }: Player): string[] =>
+    (cluster.list('Pod', 'default') as Pod[]).map(({ metadata, spec }) => `${metadata.name} ${spec.nodeName}`).sort();
+
+  it.each(bySuite({ ci: [2], long: [1, 2, 3] }))(
+    'seed %i: pods keep their suffixes and nodes, and no hash of a replaced value leaves',
+    (seed) => {
+      const player = new Player({ seed, workers: 3 });
+      player.type(`kubectl create deployment web --image=nginx --replicas=${seed + 1}`, 5_000);
+      player.type(DATABASE, 5_000);
+      for (let change = 0; change < seed; change++) {
+        player.type(create(`Tr0ub4dor${change}`, `db${change}`));
+        player.type(`kubectl set env deploy/web URL=postgres://app:Tr0ub4dor${change}@postgres/app`, 40_000);
+        player.type(`kubectl delete pod ${placesIn(player).at(-1)?.split(' ')[0]}`, 40_000);
+      }
+      const { run, renamed = [], changes } = shared(player);
+      expect(changes).toBeUndefined();
+      expect(renamed.map(({ name }) => name)).toEqual(Array(seed).fill('web'));
+      expect(placesIn(open(run).player)).toEqual(withNewHashes(placesIn(player), renamed));
+      const live = shareable({ run: runUpToHere(player.history), isLive: true }).run;
+      for (const { was } of renamed) expect(JSON.stringify([run, live])).not.toContain(was);
+    },
+  );
+
+  it('all stay if no pod template has a replaced value', () => {
+    const player = played([create('Tr0ub4dor'), DATABASE, 'kubectl set env deploy/postgres --from=secret/db'], 10_000);
+    const { run, renamed } = shared(player);
+    expect(renamed).toBeUndefined();
+    expect(placesIn(open(run).player)).toEqual(placesIn(player));
+  });
 });

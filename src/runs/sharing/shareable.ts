@@ -2,10 +2,17 @@
 import { createCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { LoadReport, Run, RunInput } from '../../model/runs/run.ts';
-import type { Changes, Private, Shareable, ShareRequest } from '../../model/runs/sharing.ts';
+import {
+  type Changes,
+  type Private,
+  type Shareable,
+  type ShareRequest,
+  withNewHashes,
+} from '../../model/runs/sharing.ts';
 import { History } from '../history/history.ts';
 import { Loading } from '../saving/loading.ts';
 import { emptyRunOf, runUpToHere } from '../saving/run-of.ts';
+import { renamedBetween } from './hashes.ts';
 import { type Observation, observe, seenAs } from './observe.ts';
 import { StandIns, writtenIn } from './stand-ins.ts';
 import { looseTexts, stringsIn, textsOf } from './texts.ts';
@@ -36,7 +43,10 @@ export function shareable({ run: given, published, isLive }: ShareRequest, known
   const hasArchive = seenAs(observation, 'file').some(
     ({ use, path }) => use === 'read' && /\.(tgz|gz|zip)$/.test(path),
   );
+  const replaced = standIns.replaced.length > 0 ? observe({ ...run, inputs: standIns.inputs }, known) : observation;
+  const renamed = renamedBetween(observation.hashed, replaced.hashed);
   const found = {
+    ...(renamed.length > 0 && { renamed }),
     replaced: standIns.replaced,
     others: standIns.others,
     inArchives: hasArchive ? [...standIns.ofUnknownOrigin] : [],
@@ -48,11 +58,12 @@ export function shareable({ run: given, published, isLive }: ShareRequest, known
   });
   const lacksFiles = JSON.stringify(inputs) !== JSON.stringify(run.inputs);
   if (!lacksFiles && found.replaced.length === 0) return { ...nothing, ...found };
-  if (isLive) return { ...found, run: having(standIns.inputs), withSecrets: having(inputs) };
+  const safe = withNewHashes(having(standIns.inputs), renamed);
+  if (isLive) return { ...found, run: safe, withSecrets: having(inputs) };
 
   const before = replay(having(inputs));
   const baseline = { ending: run.ending ?? before.run.ending };
-  const after = found.replaced.length === 0 ? before : replay({ ...having(standIns.inputs), ...baseline });
+  const after = found.replaced.length === 0 ? before : replay({ ...safe, ...baseline });
   return { ...found, run: after.run, withSecrets: before.run, changes: changesOf(before, after) };
 }
 

@@ -14,7 +14,7 @@ const MOST_CHANGES = 5;
 /** Names the Secrets and logins of a run that is about to leave the page, and offers to include their values. */
 export default function SecretsDialog({ about, isForClass, answer }: ShareQuestion): ReactNode {
   const [isIncluded, setIncluded] = useState(false);
-  const { replaced, others, inArchives, changes } = about;
+  const { replaced, others, inArchives, renamed, changes } = about;
   const title = needsChoice(about) ? TEXT.title : TEXT.titleOfChanges;
   return (
     <Dialog title={title} closeLabel={TEXT.close} className={styles.dialog} onClose={() => answer(undefined)}>
@@ -37,6 +37,9 @@ export default function SecretsDialog({ about, isForClass, answer }: ShareQuesti
         )}
         {inArchives.length > 0 && <p className={styles.warning}>{TEXT.inArchives(listed(inArchives))}</p>}
         {!isIncluded && others.length > 0 && <Lines heading={TEXT.others} lines={others} />}
+        {!isIncluded && renamed && (
+          <p className={form.note}>{TEXT.renamed(listed([...new Set(renamed.map(({ name }) => name))]))}</p>
+        )}
         {!isIncluded && changes !== undefined && <Changed changes={changes} />}
         {isForClass && <p className={form.note}>{TEXT.forClass}</p>}
         {replaced.length > 0 && (

@@ -32,12 +32,12 @@ export class ClassActs {
     if (own === undefined) return undefined;
     const { sent } = this;
     const isSameRun = sent !== undefined && own.branch === branch;
-    const all = isSameRun && own === this.own ? sent.inputs : await this.shared(own);
+    const { inputs: all, choices } = isSameRun && own === this.own ? sent : await this.shared(own);
     // An earlier act changes when its file is read at last, or its value turns out to be a Secret's.
     const goesOn = isSameRun && (all === sent.inputs || sent.inputs.every((one, i) => isSame(one, all[i])));
     if (!goesOn) this.revision++;
     this.own = own;
-    this.sent = { ...own, branch: `${own.branch}/${this.revision}`, inputs: all };
+    this.sent = { ...own, branch: `${own.branch}/${this.revision}`, inputs: all, ...(choices && { choices }) };
     if (!goesOn) return this.sent;
     const { choices: _, ...news } = this.sent;
     return { ...news, from: sent.inputs.length, inputs: all.slice(sent.inputs.length) };
@@ -47,9 +47,10 @@ export class ClassActs {
     this.engine?.close();
   }
 
-  private async shared({ options, choices, inputs }: RunActs): Promise<readonly RunInput[]> {
+  private async shared(own: RunActs): Promise<Pick<RunActs, 'inputs' | 'choices'>> {
+    const { options, choices, inputs } = own;
     const last = inputs.at(-1);
-    if (last === undefined || !hasOwnText({ inputs })) return inputs;
+    if (last === undefined || !hasOwnText({ inputs })) return own;
     const until = { at: last.at, after: last.after };
     const run: Run = {
       format: 'orrery-run',
@@ -68,6 +69,6 @@ export class ClassActs {
       throw error;
     });
     if (needsChoice(about)) this.choice ??= (await askAboutSecrets(this.session, about, true)) ?? 'stand-ins';
-    return (this.choice === 'included' ? about.withSecrets : about.run).inputs;
+    return this.choice === 'included' ? about.withSecrets : about.run;
   }
 }

@@ -11,8 +11,10 @@ type Write = (session: Session, prepared: Prepared, run: Run) => Promise<string>
 
 const asAddress: Write = async (...given) => (await code()).addressOf(...given);
 
-const asFile: Write = async (_, { sight }, run) =>
-  (await import('../../../runs/file/run-file.ts')).writeRun({ ...run, sight });
+const asFile: Write = async (_, prepared, run) => {
+  const sight = (await code()).sightOf(prepared, run);
+  return (await import('../../../runs/file/run-file.ts')).writeRun({ ...run, sight });
+};
 
 /** An address that replays the run up to what is shown. Rejects if the user decides to keep it private. */
 export async function linkOfRun(session: Session): Promise<string> {
@@ -34,26 +36,36 @@ export async function copyLink(session: Session): Promise<void> {
     const copied = await copy(session, asAddress);
     if (copied === undefined) return;
     if (!copied.isCopied) history.replaceState(null, '', copied.text);
-    say(session, copied.isCopied ? SHARE.linkCopied : SHARE.linkInAddress);
+    const done = copied.isSameRun ? SHARE.linkCopied : SHARE.changedLinkCopied;
+    say(session, copied.isCopied ? done : SHARE.linkInAddress);
   } catch (error) {
     say(session, SHARE.noLink((error as Error).message));
   }
 }
 
+interface Copied {
+  readonly text: string;
+  readonly isCopied: boolean;
+  /** It has no stand-ins, and ends like the user's own. */
+  readonly isSameRun: boolean;
+}
+
 /** Undefined if the user has cancelled. The clipboard is written in a click: this one, or the one that answers the question. */
-async function copy(session: Session, write: Write): Promise<{ text: string; isCopied: boolean } | undefined> {
+async function copy(session: Session, write: Write): Promise<Copied | undefined> {
   const preparing = code().then(({ prepareMoment }) => prepareMoment(session));
   const atOnce = preparing.then(async (prepared) =>
     (await code()).needsQuestion(prepared.about) ? undefined : write(session, prepared, prepared.about.run),
   );
   const first = isCopied(atOnce.then((text) => text ?? Promise.reject(new Error(SHARE.cancelled))));
   const plain = await atOnce;
-  if (plain !== undefined) return { text: plain, isCopied: await first };
+  if (plain !== undefined) return { text: plain, isCopied: await first, isSameRun: true };
   const prepared = await preparing;
   const run = await (await code()).chosenRun(session, prepared.about);
   if (run === undefined) return undefined;
   const text = write(session, prepared, run);
-  return { isCopied: await isCopied(text), text: await text };
+  const { replaced, changes, run: withStandIns } = prepared.about;
+  const isSameRun = run !== withStandIns || (replaced.length === 0 && changes === undefined);
+  return { isCopied: await isCopied(text), text: await text, isSameRun };
 }
 
 function isCopied(text: Promise<string>): Promise<boolean> {

@@ -1,5 +1,5 @@
 import type { Run } from '../../../model/runs/run.ts';
-import type { Shareable } from '../../../model/runs/sharing.ts';
+import { type Shareable, withNewHashes } from '../../../model/runs/sharing.ts';
 import { guideOf } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
 import { fragmentOf, sightNow } from '../runs/moment.ts';
@@ -29,8 +29,14 @@ export async function prepareMoment(session: Session): Promise<Prepared> {
   return { about: await prepare(session, sight), sight };
 }
 
+/** What was shown, by the names that it has in one of the prepared runs. */
+export const sightOf = ({ about, sight }: Prepared, run: Run): Sight =>
+  run === about.run ? withNewHashes(sight, about.renamed) : sight;
+
 /** The address of one of the prepared runs. */
-export async function addressOf(session: Session, { about, sight }: Prepared, run: Run): Promise<string> {
+export async function addressOf(session: Session, prepared: Prepared, run: Run): Promise<string> {
+  const { about } = prepared;
+  const sight = sightOf(prepared, run);
   // The picture is of the stage, which may show a real value.
   const picture = about.replaced.length === 0 ? await pictureForLink(session, run) : undefined;
   // A run that fits into a link only without its picture goes without.
