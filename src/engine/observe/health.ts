@@ -97,7 +97,7 @@ class Findings {
         }
         case 'containerd':
           this.runtimes++;
-          this.pods += (state as ContainerdState).sandboxes.keysBy('ready', 'yes').size;
+          this.pods += runningPodsIn(state as ContainerdState);
           break;
         case 'kube-proxy':
           if (isFollowing((state as { client: ClientState }).client)) this.proxies++;
@@ -124,6 +124,19 @@ class Findings {
     if (members.length === 0 || members.some(({ role }) => role === 'leader')) return false;
     return members.length >= (members[0]?.quorum?.needed ?? 1) && now - this.led <= ELECTION_MS;
   }
+}
+
+/** Health is read with every frame, and most nodes' containers have not changed since the last one. */
+const counted = new WeakMap<ContainerdState['containers'], { readonly changes: number; readonly pods: number }>();
+
+/** A pod whose image cannot be pulled has a sandbox too, so only its containers tell whether it runs. */
+function runningPodsIn({ containers }: ContainerdState): number {
+  const { changes, size } = containers;
+  const known = counted.get(containers);
+  if (known?.changes === changes && size > 0) return known.pods;
+  const pods = new Set(containers.by('running', 'yes').map(({ podUid }) => podUid)).size;
+  counted.set(containers, { changes, pods });
+  return pods;
 }
 
 const LOAD_BALANCER = 'kind-external-load-balancer';

@@ -52,6 +52,13 @@ export interface Answered extends Pick<Answer, 'until' | 'findings'> {
   readonly isLatest?: boolean;
 }
 
+/** What the reader has opened, by its key or address, and then by those of its owners. */
+export interface Opened {
+  readonly keys: readonly string[];
+  /** Its close-up takes the place of the map. Otherwise its details stand beside it. */
+  readonly isCloseUp: boolean;
+}
+
 /** What could be said. A page leaves out what it does not have. */
 export interface Moment {
   /** The words of a lesson or a figure that hold now. */
@@ -64,6 +71,7 @@ export interface Moment {
   readonly picture?: Situation;
   /** The newest thing that has happened while the clock runs at a fixed speed. */
   readonly event?: Caption;
+  readonly opened?: Opened;
   /** A diagnosis takes time, so it is asked for only if it may be said. It is undefined until it is known. */
   examine?(): Examined | undefined;
 }
@@ -89,7 +97,47 @@ export type Said =
   | { readonly voice: 'event'; readonly event: Caption }
   | { readonly voice: 'none' };
 
+/** While the reader looks into one fault, nothing is said about another. */
 export function whatIsSaid(moment: Moment): Said {
+  const said = firstToSay(moment);
+  const { opened, picture, examine } = moment;
+  if (opened === undefined) return said;
+  const findings = examine?.()?.findings.filter(isHarmful) ?? [];
+  const own = findingNearest(opened.keys, findings);
+  const told = findingsToldBy(said, findings, moment);
+  if (own === undefined || told.length === 0 || told.includes(own)) return said;
+  return picture === undefined ? { voice: 'finding', finding: own } : { voice: 'picture', words: picture };
+}
+
+/** Of the faults that the first of these to have any suffers from, the one whose cause is nearest. */
+function findingNearest(keys: readonly string[], findings: readonly Finding[]): Finding | undefined {
+  const [nearest] = keys.flatMap((key) => {
+    const distance = ({ chain }: Finding): number => (chain.includes(key) ? chain.indexOf(key) : chain.length);
+    return findings.filter((one) => one.pod === key || concerns(one, key)).sort((a, b) => distance(a) - distance(b));
+  });
+  return nearest;
+}
+
+/** Beside the map, the reader can see what a new action does, so only words about a failure that they know count there. */
+function findingsToldBy(said: Said, findings: readonly Finding[], { opened, answer }: Moment): Finding[] {
+  if (said.voice === 'finding') return [said.finding];
+  if (said.voice === 'answer')
+    return opened?.isCloseUp || answer?.isRead ? findings.filter(({ id }) => answer?.findings.includes(id)) : [];
+  if (!('beat' in said)) return [];
+  const { fact, objects } = said.beat;
+  if (!(opened?.isCloseUp || TRIED_AGAIN.has(fact.say) || ENDINGS.has(fact.say))) return [];
+  return [findingNearest(objects, findings) ?? []].flat();
+}
+
+/** A chain leads on to the users even while they are served. Those links are healthy then. */
+export function concerns({ chain, symptoms, harm }: Finding, key: string): boolean {
+  const suffers = (link: string): boolean => symptoms.some(({ of }) => of === link);
+  if (chain.length === 0 || !chain.includes(key)) return chain.length > 0 && suffers(key);
+  const last = chain.findLastIndex(suffers);
+  return harm === 'users' || last < 0 || chain.indexOf(key) <= last;
+}
+
+function firstToSay(moment: Moment): Said {
   const { written, step, picture, event, examine } = moment;
   if (written !== undefined) return { voice: 'written', words: written };
   if (moment.burst !== undefined) return ofBurst(moment.burst);

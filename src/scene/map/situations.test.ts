@@ -13,7 +13,7 @@ import { anyFocus, anySize } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
 import { inEachLanguage } from '../../testing/scenes/languages.ts';
 import { anySituation, momentsOf } from '../../testing/scenes/situations.ts';
-import { workloadShortOfPods } from '../health/shortfall.ts';
+import { shortfallOf } from '../health/shortfall.ts';
 import { TYPE } from '../kit/scales.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { pictureView } from '../kit/sheet/frame.ts';
@@ -83,7 +83,8 @@ it.each(
           ([, ready, wanted]) => /^(Deployment|StatefulSet|DaemonSet)\//.test(box.id) && Number(ready) < Number(wanted),
         ),
       );
-      if (isShort) expect(workloadShortOfPods(watched.state), 'all seems well').toBeDefined();
+      if (isShort || /no\sendpoints|REJECT/.test(textOf(scene.boxes)))
+        expect(shortfallOf(watched.state), 'all seems well').toBeDefined();
       const places = placesIn(scene);
       const key = `${layers} ${size.width} ${structureOf(watched.state, scene)}`;
       expect(places, `${layers}, ${size.width} px`).toEqual(placesBefore.get(key) ?? places);

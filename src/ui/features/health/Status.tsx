@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { HealthLine } from '../../../model/cluster.ts';
 import type { Finding, Harm } from '../../../model/protocol/diagnosis.ts';
 import { briefOf } from '../../../scene/health/finding-text.ts';
-import { areUsersFailing, workloadShortOfPods } from '../../../scene/health/shortfall.ts';
+import { areUsersFailing, shortfallOf } from '../../../scene/health/shortfall.ts';
 import { summaryOf } from '../../../scene/health/summary.ts';
 import { TEXT } from '../../../scene/health/text.ts';
 import { useSession } from '../../session/context.ts';
@@ -42,10 +42,10 @@ export default function Status(): ReactNode {
     mirror.users.some(({ isAsking, isScript, served }) => isAsking && !isScript && served === undefined),
   );
   const areFailing = useMirror('users', areUsersFailing);
-  const short = useMirror('revision', () => (mirror.isCrowded ? undefined : workloadShortOfPods(mirror)));
+  const shortfall = useMirror('frame', () => (mirror.isCrowded ? undefined : shortfallOf(mirror)));
   if (!isKnown) return null;
   const { tone, text } =
-    troubleOf(findings, lines) ?? withoutTrouble(faults, findings, { isUnproven, areFailing, short });
+    troubleOf(findings, lines) ?? withoutTrouble(faults, findings, { isUnproven, areFailing, shortfall });
   return <HealthButton tone={tone} text={text} />;
 }
 
@@ -70,18 +70,18 @@ function headlineOf(finding: Finding): string {
 interface Present {
   readonly isUnproven: boolean;
   readonly areFailing: boolean;
-  readonly short: string | undefined;
+  readonly shortfall: string | undefined;
 }
 
 function withoutTrouble(
   faults: number,
   findings: readonly Finding[],
-  { isUnproven, areFailing, short }: Present,
+  { isUnproven, areFailing, shortfall }: Present,
 ): Verdict {
   if (faults > 0) return { tone: 'warn', text: TEXT.faults(faults) };
   const problems = findings.filter(({ harm }) => harm !== 'starts').length;
   if (problems > 0) return { tone: 'warn', text: TEXT.countOfProblems(problems) };
   if (areFailing) return { tone: 'warn', text: TEXT.usersFail };
-  if (short !== undefined) return { tone: 'plain', text: TEXT.lacksPods(short) };
+  if (shortfall !== undefined) return { tone: 'plain', text: shortfall };
   return { tone: 'good', text: isUnproven ? TEXT.podsReady : TEXT.allWell };
 }

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { explanationOf, linkOf } from '../../../scene/health/finding-text.ts';
+import { concerns } from '../../../scene/health/what-is-said.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFindingsOfPod } from '../../session/diagnosis/use-findings-of-pod.ts';
 import { useObject } from '../../session/selectors.ts';
@@ -28,14 +28,6 @@ export function Diagnosis({ of }: { readonly of: string }): ReactNode {
       ))}
     </Section>
   );
-}
-
-/** A chain leads on to the users even while they are served. Those links are healthy then. */
-function concerns({ chain, symptoms, harm }: Finding, key: string): boolean {
-  const suffers = (link: string): boolean => symptoms.some(({ of }) => of === link);
-  if (chain.length === 0 || !chain.includes(key)) return chain.length > 0 && suffers(key);
-  const last = chain.findLastIndex(suffers);
-  return harm === 'users' || last < 0 || chain.indexOf(key) <= last;
 }
 
 function WhyThisNode({ of }: { readonly of: string }): ReactNode {

@@ -15,7 +15,7 @@ import type { Session } from '../session.ts';
 import { hasNextBeat, headOfBurst } from '../story.ts';
 import { answerStore } from './answer.ts';
 
-export interface Voices extends Pick<Moment, 'picture' | 'event'> {
+export interface Voices extends Pick<Moment, 'picture' | 'event' | 'opened'> {
   /** Whether the page says how the cluster is now. */
   readonly hasDiagnosis: boolean;
   /** The story's last step has stood for long enough. */
@@ -52,6 +52,7 @@ export function saidIn(session: Session, voices: Voices): Said {
       progress && { beat, progress: isOver ? 'read' : progress, isStalled, isFollowed: isFollowed(session) },
     burst: headOfBurst(state),
     picture,
+    opened: voices.opened,
     event: told === undefined ? event : undefined,
     examine: hasDiagnosis ? () => examined : undefined,
   });

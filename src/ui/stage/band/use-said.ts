@@ -1,6 +1,7 @@
 /** Keeps what is said up to date, and measures how long a step has been on the screen. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { openedIn } from '../../../scene/health/opened.ts';
 import type { Said } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
@@ -8,7 +9,7 @@ import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { answerStore } from '../../session/narration/answer.ts';
 import { progressIn, saidIn, type Voices } from '../../session/narration/moment.ts';
 import { perSession } from '../../session/per-session.ts';
-import { useHealth, useMirror, usePlayback } from '../../session/selectors.ts';
+import { useHealth, useMirror, usePlayback, usePreferences, useView } from '../../session/selectors.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { situationStore } from './situation.ts';
 
@@ -34,9 +35,15 @@ export function useSaid(
   const answer = useAnswerInView(hasAnswers);
   const [readAnswer, setReadAnswer] = useState<string>();
   const isPlaying = usePlayback(({ playing }) => playing);
+  const address = useView((view) => view.address);
+  const areDetailsOpen = usePreferences(({ detailsOpen }) => detailsOpen);
+  const details = useView(({ sheet, selection }) =>
+    sheet === 'inspector' || (areDetailsOpen && sheet === null) ? selection : null,
+  );
   const said = saidIn(session, {
     ...voices,
     picture,
+    opened: openedIn(session.mirror, address, details),
     hasAnswers,
     isAnswerRead: answer === readAnswer,
     isRead: useHasBeenRead(isScripted) || voices.isRead,
