@@ -47,3 +47,19 @@ it('a pod is reached through its Service, if anything leads to that', () => {
 it('only the hosts of the cluster resolve', () => {
   expect(['a.example.com', 'example.org'].map((host) => addressOfHost(store, host))).toEqual(['127.0.0.1', undefined]);
 });
+
+it('a forwarded port or a host port leads to its pod, and to the workload and the Service of that pod', () => {
+  const pod = (name: string, ports: object[]): KubernetesObject => ({
+    ...object('Pod', name, { spec: { nodeName: '172.18.0.3', containers: [{ ports }] }, status: { phase: 'Running' } }),
+    metadata: { name, namespace: 'default', labels: { app: name } },
+  });
+  const [inner, edge] = [pod('inner', []), pod('edge', [{ hostPort: 8081 }])];
+  const all = { list: (kind: string) => [...ALL, inner, edge].filter((one) => one.kind === kind) } as typeof store;
+  const forwards = { 9000: 'Pod/default/inner' };
+  const deployment = object('Deployment', 'any', {});
+  expect(addressOfObject(all, inner, { app: 'inner' }, forwards)).toBe('localhost:9000');
+  expect(addressOfObject(all, deployment, { app: 'inner' }, forwards)).toBe('localhost:9000');
+  expect(addressOfObject(all, service('inner', { port: 80 }), undefined, forwards)).toBe('localhost:9000');
+  expect(addressOfObject(all, object('Pod', 'other', {}), { app: 'inner' }, forwards)).toBeUndefined();
+  expect(addressOfObject(all, deployment, { app: 'edge' }, forwards)).toBe('172.18.0.3:8081');
+});

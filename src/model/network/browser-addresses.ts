@@ -9,7 +9,7 @@ import { isGateway, isHttpRoute, parentKey } from './gateways.ts';
 export interface BrowserAddress {
   /** Without `http://`. */
   readonly address: string;
-  readonly way: 'Ingress' | 'HTTPRoute' | 'LoadBalancer' | 'NodePort';
+  readonly way: 'Ingress' | 'HTTPRoute' | 'LoadBalancer' | 'NodePort' | 'hostPort';
   /** The keys of the objects that it leads through, beginning with the one that provides it. */
   readonly through: readonly string[];
 }
@@ -21,21 +21,33 @@ export function browserAddresses(store: Store): BrowserAddress[] {
     ...(store.list('Ingress') as Ingress[]).flatMap(ofIngress),
     ...store.list('HTTPRoute').flatMap((route) => ofRoute(store, route)),
     ...(store.list('Service') as Service[]).flatMap((service) => ofService(store, service)),
+    ...(store.list('Pod') as Pod[]).flatMap((pod) => ofPod(store, pod)),
   ];
 }
 
-/** The first address that leads to an object, or to a pod or a workload with these labels. */
+/**
+ * The first address that leads to an object, or to a pod or a workload with these labels. `forwards` has the keys of
+ * the pods that `kubectl port-forward` leads to, by their ports.
+ */
 export function addressOfObject(
   store: Store,
   object: KubernetesObject,
   podLabels?: Readonly<Record<string, string>>,
+  forwards: Readonly<Record<number, string>> = {},
 ): string | undefined {
+  const isBeside = ({ metadata }: KubernetesObject): boolean => metadata.namespace === object.metadata.namespace;
   const services = (store.list('Service') as Service[]).filter(
-    ({ metadata, spec: { selector } }) =>
-      podLabels && selector && metadata.namespace === object.metadata.namespace && matchesAll(selector, podLabels),
+    (service) =>
+      podLabels && service.spec.selector && isBeside(service) && matchesAll(service.spec.selector, podLabels),
   );
-  const keys = [object, ...services].map(keyIn);
-  return browserAddresses(store).find(({ through }) => through.some((key) => keys.includes(key)))?.address;
+  const selector = object.kind === 'Service' ? (object as Service).spec.selector : object.kind !== 'Pod' && podLabels;
+  const pods = selector
+    ? store.list('Pod').filter((pod) => isBeside(pod) && matchesAll(selector, pod.metadata.labels))
+    : [];
+  const keys = new Set([object, ...services, ...pods].map(keyIn));
+  const forwarded = Object.entries(forwards).map(([port, pod]) => ({ address: `localhost:${port}`, through: [pod] }));
+  return [...forwarded, ...browserAddresses(store)].find(({ through }) => through.some((key) => keys.has(key)))
+    ?.address;
 }
 
 const withPort = (host: string, port: number): string =>
@@ -96,6 +108,19 @@ function ofService(store: Store, service: Service): BrowserAddress[] {
     const scheme = port === 443 ? 'https://' : '';
     return node === undefined ? [] : [{ address: `${scheme}${node}:${nodePort}`, way: 'NodePort', through }];
   });
+}
+
+/** A pod in the host's network, such as the API server's, lists its ports as host ports too, and is not meant. */
+function ofPod(store: Store, pod: Pod): BrowserAddress[] {
+  const ports = pod.spec.containers
+    .flatMap((container) => container.ports ?? [])
+    .flatMap(({ hostPort, protocol = 'TCP' }) => (hostPort && protocol === 'TCP' ? hostPort : []));
+  if (ports.length === 0 || pod.spec.hostNetwork || pod.status?.phase !== 'Running') return [];
+  const node = addressOfNode(
+    (store.list('Node') as Node[]).find(({ metadata }) => metadata.name === pod.spec.nodeName),
+  );
+  if (node === undefined) return [];
+  return ports.map((port) => ({ address: withPort(node, port), way: 'hostPort', through: [keyIn(pod)] }));
 }
 
 /** A worker that is ready. With the policy `Local`, only a node with one of the Service's pods passes requests on. */

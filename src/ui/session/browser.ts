@@ -11,3 +11,16 @@ export function openInBrowser(session: Session, address: string, takesKeyboard =
   wantedAddress(session).setState({ address });
   showTool(session, 'browser', takesKeyboard);
 }
+
+/** The keys of the pods that `kubectl port-forward` leads to, by their ports, as the engine has last said. */
+export const forwardsStore = perSession(() =>
+  createImmerStore<{ pods: Readonly<Record<number, string>> }>({ pods: {} }),
+);
+
+export async function askForForwards(session: Session): Promise<void> {
+  if (!session.source.isConnected()) return;
+  const { forwards = {} } = (await session.source.query({ ask: 'laptop' })) ?? {};
+  const pods = Object.fromEntries(Object.entries(forwards).map(([port, { pod }]) => [port, pod]));
+  const store = forwardsStore(session);
+  if (JSON.stringify(pods) !== JSON.stringify(store.getState().pods)) store.setState({ pods });
+}

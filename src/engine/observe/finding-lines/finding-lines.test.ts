@@ -73,6 +73,25 @@ it('finds the file that kubectl has applied among others with the same objects, 
   });
 });
 
+it('marks the line in a resource of a kustomization, and leaves the repair to the cluster', () => {
+  const cluster = createCluster();
+  const files = {
+    'base/app.yaml': MISSPELT,
+    'base/kustomization.yaml': 'resources: [./app.yaml]',
+    'old/app.yaml': MISSPELT,
+    'prod/kustomization.yaml': 'resources: [../base]\ncommonAnnotations: { stage: prod }',
+  };
+  for (const [path, text] of Object.entries(files)) perform(cluster, { act: 'saveFile', path, text });
+  cluster.run('kubectl apply -k prod');
+  cluster.advanceTo(cluster.now + 60_000);
+  const [line] = linesIn(cluster);
+  expect(line).toMatchObject({ path: 'base/app.yaml', line: 8, note: 'matchesNoPod' });
+  expect(line?.correction).toBeUndefined();
+  perform(cluster, { act: 'saveFile', path: 'old/kustomization.yaml', text: 'resources: [app.yaml]' });
+  cluster.advanceTo(cluster.now + 1_000);
+  expect(linesIn(cluster)).toEqual([]);
+});
+
 it('follows the line in a draft until it is corrected, and never offers to apply a draft', () => {
   const cluster = apply(createCluster(), MISSPELT);
   const [moved] = linesIn(cluster, { drafts: { 'app.yaml': `# private\n${MISSPELT}` } });

@@ -20,7 +20,10 @@ export interface Source {
   readonly isAsApplied: boolean;
 }
 
-/** The files come in the order in which they are preferred. Of those that are not as applied, only open ones count. */
+/**
+ * The files come in the order in which they are preferred. Of those that are not as applied, only open ones count,
+ * and the one that kustomizations take the object from.
+ */
 export function sourceOf(live: KubernetesObject, files: readonly SavedFile[], asked: LinesAsked): Source | undefined {
   const candidates = files.flatMap(({ path, text }) => {
     const document = documentOf(live, text);
@@ -28,12 +31,33 @@ export function sourceOf(live: KubernetesObject, files: readonly SavedFile[], as
   });
   const found =
     candidates.find(({ isAsApplied }) => isAsApplied) ??
-    candidates.find(({ path }) => asked.open.includes(path) && hasLastApplied(live));
+    candidates.find(({ path }) => asked.open.includes(path) && hasLastApplied(live)) ??
+    kustomized(live, candidates, files);
   if (found === undefined) return undefined;
   if (!Object.hasOwn(asked.drafts, found.path)) return { ...found, live };
   const text = asked.drafts[found.path] as string;
   const document = documentOf(live, text);
   return document && { live, path: found.path, text, document, isAsApplied: false };
+}
+
+/** The only file with the object that is a resource of a kustomization, if the object has all that the file says. */
+function kustomized<File extends Pick<Source, 'path' | 'document'>>(
+  live: KubernetesObject,
+  candidates: readonly File[],
+  files: readonly SavedFile[],
+): File | undefined {
+  if (candidates.length === 0) return undefined;
+  const resources = files.filter(({ path }) => /(^|\/)kustomization\.ya?ml$/.test(path)).flatMap(resourcesOf);
+  const [only, another] = candidates.filter(
+    ({ path, document }) => resources.includes(path) && isPartOf(document.value, lastApplied(live)),
+  );
+  return another === undefined ? only : undefined;
+}
+
+function resourcesOf({ path, text }: SavedFile): string[] {
+  const resources = valueAt(parseYaml(text).documents[0]?.value, 'resources');
+  const folder = path.slice(0, path.lastIndexOf('/') + 1);
+  return Array.isArray(resources) ? resources.map((one) => folder + String(one).replace(/^\.\//, '')) : [];
 }
 
 export const hasLastApplied = (live: KubernetesObject): boolean => lastApplied(live) !== undefined;

@@ -22,7 +22,7 @@ export function Browser(): ReactNode {
   }, [session, wanted]);
   return (
     <div className={styles.browser}>
-      <ToolHeader>
+      <ToolHeader needs={180}>
         <AddressBar />
       </ToolHeader>
       <div className={styles.answer} aria-busy={isLoading}>

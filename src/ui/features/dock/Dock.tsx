@@ -32,8 +32,8 @@ export function Panes(): ReactNode {
 
 function TabbedPane({ tool, end }: { readonly tool: Tool; readonly end: ReactNode }): ReactNode {
   const panelId = useId();
-  // Beside six tabs there is room for a few buttons, but not for the editor's files or the browser's address.
-  const hasSlot = useMedia(WIDE) && tool !== 'editor' && tool !== 'browser';
+  // Beside six tabs there is room for a few buttons, but not for the editor's files.
+  const hasSlot = useMedia(WIDE) && tool !== 'editor';
   const tabs = <ToolTabs selected={tool} panelId={panelId} />;
   return <Pane tool={tool} start={tabs} end={end} hasSlot={hasSlot} panelId={panelId} />;
 }

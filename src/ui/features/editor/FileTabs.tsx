@@ -22,6 +22,17 @@ export function FileTabs({ onOpen }: { onOpen(): void }): ReactNode {
   const active = useStore(drafts, (state) => state.active);
   const renaming = useStore(laptopStore(session), (state) => state.renaming);
   const list = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they decide which tabs there are to observe.
+  useEffect(() => {
+    const row = list.current;
+    if (row === null) return;
+    const observer = new ResizeObserver(() => {
+      row.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+      markCutEnds(row);
+    });
+    for (const element of [row, ...row.children]) observer.observe(element);
+    return () => observer.disconnect();
+  }, [paths, active, renaming]);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (active === undefined) return;
     const index = paths.indexOf(active);
@@ -46,6 +57,7 @@ export function FileTabs({ onOpen }: { onOpen(): void }): ReactNode {
             aria-label={TEXT.files}
             className={styles.tabs}
             onWheel={({ currentTarget, deltaY }) => currentTarget.scrollBy(deltaY, 0)}
+            onScroll={({ currentTarget }) => markCutEnds(currentTarget)}
             onKeyDown={onKeyDown}
           >
             {paths.map((path) => (
@@ -78,6 +90,14 @@ export function FileTabs({ onOpen }: { onOpen(): void }): ReactNode {
   );
 }
 
+/** Says at which ends the row goes on. The selected tab is never faded. */
+function markCutEnds(row: HTMLElement): void {
+  const { left, right } = row.getBoundingClientRect();
+  const cut = [...row.querySelectorAll('[aria-selected="false"]')].map((tab) => tab.getBoundingClientRect());
+  row.dataset.before = String(cut.some((tab) => tab.left < left - 1 && tab.right > left));
+  row.dataset.after = String(cut.some((tab) => tab.right > right + 1 && tab.left < right));
+}
+
 /** A file's name is enough, unless another tab has it too. */
 function labelOf(path: string, paths: readonly string[]): string {
   const nameOf = (one: string): string => one.replace(/.*\//, '');
@@ -101,13 +121,8 @@ function Tab({ path, label, isActive, takesTab }: TabProps): ReactNode {
   const hasFinding = useStore(findingLinesStore(session), ({ lines }) =>
     lines.some((line) => line.path === path && line.note !== 'hasLabel'),
   );
-  const element = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (isActive) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [isActive]);
   return (
     <button
-      ref={element}
       type="button"
       role="tab"
       className={styles.tab}

@@ -39,7 +39,7 @@ interface Hooks {
   apply(): void;
   save?(): void;
   changed(state: EditorState): void;
-  /** For a file of a lesson. There Tab indents, as a beginner expects, and long lines wrap. */
+  /** For a file of a lesson. There Tab indents, as a beginner expects. */
   readonly beginner?: { readonly label: string; readonly placeholder: string; readonly keys: string };
   /** What an empty editor says, if that is not the usual invitation. */
   readonly emptyText?: string;
@@ -65,7 +65,6 @@ export function newLessonState(doc: string, label: string, changed: (state: Edit
   return EditorState.create({
     doc,
     extensions: [
-      wrapping,
       keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
       autocompletion({ override: [completeLesson], icons: false }),
       yaml,
@@ -132,12 +131,7 @@ function extensions(session: Session, hooks: Hooks): Extension {
 function manifestHelp(session: Session, { beginner, more = [] }: Hooks): Extension {
   return [
     beginner
-      ? [
-          wrapping,
-          beginnerTheme,
-          keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
-          keysForTouch(session),
-        ]
+      ? [beginnerTheme, keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]), keysForTouch(session)]
       : [],
     autocompletion({ override: [completeLesson, completeManifest(session), completeCode(session)], icons: false }),
     more,
@@ -197,6 +191,7 @@ function basics(label: string): Extension {
     bracketMatching(),
     highlightActiveLine(),
     remarkLines,
+    wrapping,
     theme,
     keymap.of([...defaultKeymap, ...historyKeymap, ...foldKeymap, ...lintKeymap, leaveKey]),
     EditorState.tabSize.of(2),

@@ -5,6 +5,7 @@ import type { FindingLine } from '../../../model/protocol/finding-lines.ts';
 import { findingLinesStore } from '../../session/diagnosis/finding-lines.ts';
 import type { Session } from '../../session/session.ts';
 import { tabAt } from './laptop-files.ts';
+import { scrollToLineAt } from './scroll.ts';
 import { isEdited } from './tabs.ts';
 import { TEXT } from './text.ts';
 
@@ -69,26 +70,12 @@ export function markFindings(session: Session, path: string, view: EditorView): 
     revealed = first?.finding;
     // The text does not scroll away from somebody who is typing.
     const scrolls = isNew && !(view.hasFocus && isEdited(tab));
-    const scroll = scrolls
-      ? [
-          revealing(
-            view,
-            own.filter(({ finding }) => finding === first.finding),
-          ),
-        ]
-      : [];
-    view.dispatch({ effects: [setLines.of(own), ...scroll] });
+    view.dispatch({ effects: setLines.of(own) });
+    if (!scrolls) return;
+    const { doc } = view.state;
+    const startOf = ({ line }: FindingLine): number => doc.line(Math.min(line, doc.lines)).from;
+    scrollToLineAt(view, startOf(first), startOf(own.findLast(({ finding }) => finding === first.finding) ?? first));
   };
   show();
   return findingLinesStore(session).subscribe(show);
-}
-
-/** Scrolls to the first of a finding's lines, and to the others too if there is room for them. */
-function revealing(view: EditorView, lines: readonly FindingLine[]): StateEffect<unknown> {
-  const { doc } = view.state;
-  const room = view.scrollDOM.clientHeight / view.defaultLineHeight - 2;
-  const [first = 1, ...others] = lines.map(({ line }) => Math.min(line, doc.lines));
-  const shown = [first, ...others.filter((line) => Math.abs(line - first) < room)];
-  const middle = Math.round((Math.min(...shown) + Math.max(...shown)) / 2);
-  return EditorView.scrollIntoView(doc.line(middle).from, { y: 'center' });
 }

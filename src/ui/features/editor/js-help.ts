@@ -28,7 +28,6 @@ export const javaScript = (session: Session): Extension => [
     return block && to <= block.to ? indentedFor(state.doc.toString(), block, from, text) : text;
   }),
   remarks(session, () => allDefinitions(session)),
-  EditorView.lineWrapping,
   theme,
 ];
 

@@ -6,6 +6,7 @@ import { isFleet } from '../../../model/view-addresses.ts';
 import { ageText } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
+import { ToolHeader } from '../../kit/ToolHeader.tsx';
 import { useSession } from '../../session/context.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
 import { selectObject } from '../../session/view.ts';
@@ -35,19 +36,21 @@ export function Events() {
   const shown = useMemo(() => sortedRows(rows, text, warningsOnly), [rows, text, warningsOnly]);
   return (
     <div className={panel.panel}>
-      <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
-        <input
-          type="search"
-          aria-label={TEXT.find}
-          placeholder={TEXT.findHint}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-        />
-        <label className={styles.warnings}>
-          <input type="checkbox" checked={warningsOnly} onChange={(event) => setWarningsOnly(event.target.checked)} />
-          {TEXT.warnings}
-        </label>
-      </form>
+      <ToolHeader needs={320}>
+        <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
+          <input
+            type="search"
+            aria-label={TEXT.find}
+            placeholder={TEXT.findHint}
+            value={text}
+            onChange={(event) => setText(event.target.value)}
+          />
+          <label className={styles.warnings}>
+            <input type="checkbox" checked={warningsOnly} onChange={(event) => setWarningsOnly(event.target.checked)} />
+            {TEXT.warnings}
+          </label>
+        </form>
+      </ToolHeader>
       {isFleet(mirror) && <p className={panel.none}>{TEXT.large(MOST_EVENTS)}</p>}
       {shown.length === 0 ? (
         <p className={panel.none}>{rows.length === 0 ? TEXT.none : TEXT.noMatch}</p>

@@ -13,6 +13,7 @@ import { carryOut } from '../selection/last-act.ts';
 import { actionsInDetails } from '../selection/main-actions.ts';
 import { refOf } from '../selection/offers.ts';
 import { OFFERS as T } from '../selection/text.ts';
+import { useForwards } from '../selection/use-choices.ts';
 import { RunButton } from '../terminal/RunButton.tsx';
 import styles from './Offers.module.css';
 
@@ -22,6 +23,7 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   const object = useObject(objectKey);
   // A restart is stamped with the time; what else there is to offer follows from other objects too.
   useSecond();
+  useForwards();
   useSlowMirror('revision', () => session.mirror.etcdRevision);
   const offers = actionsInDetails(session, objectKey);
   if (object === undefined || offers.length === 0) return null;

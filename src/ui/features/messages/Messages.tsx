@@ -5,6 +5,7 @@ import { componentName } from '../../../scene/kit/components.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { optionsOf } from '../../kit/options.tsx';
 import panel from '../../kit/Panel.module.css';
+import { ToolRow } from '../../kit/ToolHeader.tsx';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
@@ -35,32 +36,34 @@ export default function Messages() {
   const set = (part: Partial<Filter>): void => setFilter((old) => ({ ...old, ...part }));
   return (
     <div className={panel.panel}>
-      <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
-        <select
-          aria-label={TEXT.component}
-          value={filter.component}
-          onChange={(event) => set({ component: event.target.value })}
-        >
-          <option value="">{TEXT.all}</option>
-          {optionsOf(COMPONENTS, componentName)}
-        </select>
-        <select
-          aria-label={TEXT.kind}
-          value={filter.traffic}
-          onChange={(event) => set({ traffic: event.target.value as Filter['traffic'] })}
-        >
-          <option value="">{TEXT.allKinds}</option>
-          {optionsOf(KINDS, (kind) => TEXT.kinds[kind])}
-        </select>
-        <input
-          type="search"
-          aria-label={TEXT.find}
-          placeholder={TEXT.findHint}
-          value={filter.text}
-          onChange={(event) => set({ text: event.target.value })}
-        />
-        <span className={styles.count}>{TEXT.count(shown.length, messages.length)}</span>
-      </form>
+      <ToolRow>
+        <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
+          <select
+            aria-label={TEXT.component}
+            value={filter.component}
+            onChange={(event) => set({ component: event.target.value })}
+          >
+            <option value="">{TEXT.all}</option>
+            {optionsOf(COMPONENTS, componentName)}
+          </select>
+          <select
+            aria-label={TEXT.kind}
+            value={filter.traffic}
+            onChange={(event) => set({ traffic: event.target.value as Filter['traffic'] })}
+          >
+            <option value="">{TEXT.allKinds}</option>
+            {optionsOf(KINDS, (kind) => TEXT.kinds[kind])}
+          </select>
+          <input
+            type="search"
+            aria-label={TEXT.find}
+            placeholder={TEXT.findHint}
+            value={filter.text}
+            onChange={(event) => set({ text: event.target.value })}
+          />
+          <span className={styles.count}>{TEXT.count(shown.length, messages.length)}</span>
+        </form>
+      </ToolRow>
       {shown.length === 0 ? (
         <p className={panel.none}>{messages.length === 0 ? TEXT.none : TEXT.noMatch}</p>
       ) : (

@@ -24,14 +24,16 @@ export function ByService({ ports, counts, find }: ByServiceProps): ReactNode {
     .sort((a, b) => isSystem(a) - isSystem(b));
   return (
     <>
-      <p className={panel.none}>{shown.length === 0 ? TEXT.noMatch : TEXT.intro}</p>
+      {shown.length === 0 && <p className={panel.none}>{TEXT.noMatch}</p>}
       <ul className={styles.services}>
         {shown.slice(0, MOST_SHOWN).map((port) => (
           <Port key={`${port.name} ${port.protocol}`} port={port} counts={counts} />
         ))}
       </ul>
       {shown.length > MOST_SHOWN && <p className={panel.none}>{TEXT.andMore(shown.length - MOST_SHOWN)}</p>}
-      <p className={panel.none}>{TEXT.userspace}</p>
+      <p className={panel.none}>
+        {TEXT.intro} {TEXT.userspace}
+      </p>
     </>
   );
 }

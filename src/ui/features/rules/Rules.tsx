@@ -5,6 +5,7 @@ import type { Selection } from '../../../model/state/selection.ts';
 import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import { optionsOf } from '../../kit/options.tsx';
 import panel from '../../kit/Panel.module.css';
+import { ToolHeader } from '../../kit/ToolHeader.tsx';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';
 import { useKeysOfKind, useMachine, useMirror, useView } from '../../session/selectors.ts';
@@ -54,28 +55,32 @@ export default function Rules(): ReactNode {
   const other = chooseNode(others, compared);
   return (
     <div className={panel.panel}>
-      <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
-        <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={(name) => store.setState({ chosen: name })} />
-        <select
-          aria-label={TEXT.view}
-          value={how}
-          onChange={(event) => store.setState({ how: event.target.value as How })}
-        >
-          {Object.entries(TEXT.views).map(([value, name]) => (
-            <option key={value} value={value}>
-              {name}
-            </option>
-          ))}
-        </select>
-        {how === 'difference' && <NodeSelect label={TEXT.otherNode} nodes={others} node={other} onNode={setCompared} />}
-        <input
-          type="search"
-          aria-label={TEXT.find}
-          placeholder={TEXT.findHint}
-          value={find}
-          onChange={(event) => store.setState({ find: event.target.value })}
-        />
-      </form>
+      <ToolHeader needs={420}>
+        <form className={panel.filters} onSubmit={(event) => event.preventDefault()}>
+          <NodeSelect label={TEXT.node} nodes={nodes} node={node} onNode={(name) => store.setState({ chosen: name })} />
+          <select
+            aria-label={TEXT.view}
+            value={how}
+            onChange={(event) => store.setState({ how: event.target.value as How })}
+          >
+            {Object.entries(TEXT.views).map(([value, name]) => (
+              <option key={value} value={value}>
+                {name}
+              </option>
+            ))}
+          </select>
+          {how === 'difference' && (
+            <NodeSelect label={TEXT.otherNode} nodes={others} node={other} onNode={setCompared} />
+          )}
+          <input
+            type="search"
+            aria-label={TEXT.find}
+            placeholder={TEXT.findHint}
+            value={find}
+            onChange={(event) => store.setState({ find: event.target.value })}
+          />
+        </form>
+      </ToolHeader>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard. */}
       <section className={panel.scroll} tabIndex={0} aria-label={TEXT.views[how]}>
         {node === undefined ? (

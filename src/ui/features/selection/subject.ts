@@ -47,7 +47,7 @@ export function subjectOf(session: Session, selection: Selection): Subject {
   };
 }
 
-const asWorkload = (object: KubernetesObject | undefined): Workload | undefined =>
+export const asWorkload = (object: KubernetesObject | undefined): Workload | undefined =>
   object && LONG_RUNNING.includes(object.kind) ? (object as Workload) : undefined;
 
 /** A pod is at most two steps from its workload. */

@@ -1,5 +1,6 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { askForForwards, forwardsStore } from '../../session/browser.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { useFaults, usePlayback } from '../../session/selectors.ts';
@@ -20,8 +21,16 @@ export function useChoices<T>(find: (session: Session) => T, followsTime = false
   const faults = useFaults();
   const speed = usePlayback((state) => state.speed);
   const second = useSecond();
+  const forwards = useForwards();
   // A wait depends on the time, and so does a restart, which is stamped with it.
   const time = followsTime || faults.length > 0 ? second : 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => find(session), [session, find, revision, users, findings, faults, speed, time]);
+  return useMemo(() => find(session), [session, find, revision, users, findings, faults, speed, time, forwards]);
+}
+
+/** The forwarded ports are in no frame, so whatever begins to offer actions asks for them. So does the terminal. */
+export function useForwards(): unknown {
+  const session = useSession();
+  useEffect(() => void askForForwards(session), [session]);
+  return useStore(forwardsStore(session));
 }

@@ -2,7 +2,7 @@ import type { TerminalAnswer } from '../../../model/channel/query.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
-import { openInBrowser } from '../../session/browser.ts';
+import { askForForwards, openInBrowser } from '../../session/browser.ts';
 import { attempt } from '../../session/cluster.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -158,6 +158,7 @@ function take(session: Session, answer: TerminalAnswer, known: TerminalAnswer | 
     edition: known ? edition : edition + 1,
     isOwn: reader.ownEpoch === session.mirror.epoch,
   }));
+  void askForForwards(session);
   // A replay, or a teacher's command, sends no new request.
   if (isOpened && answer.opened && terminalsStore(session).getState().isOwn && !isInPast(session))
     openInBrowser(session, answer.opened.address, false);

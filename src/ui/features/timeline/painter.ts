@@ -1,4 +1,5 @@
 import type { ActiveFault, Mark, MessageView } from '../../../model/cluster.ts';
+import { TYPE } from '../../../scene/kit/scales.ts';
 import { draw, HEIGHT, LANE_HEIGHT, type Label, MARKS_LANE, type Palette, RIGHT } from './draw.ts';
 import { laneOf } from './lanes.ts';
 import { resolveColours } from './palette.ts';
@@ -108,7 +109,7 @@ export class Painter extends Strip {
   }
 
   #readPalette(): Palette {
-    const font = `15px ${getComputedStyle(this.canvas).fontFamily}`;
+    const font = `${TYPE.xs}px ${getComputedStyle(this.canvas).fontFamily}`;
     return { font, ...resolveColours(this.canvas, COLOURS) };
   }
 }

@@ -28,6 +28,7 @@ export default function EmbedDialog() {
   const offer = all?.[chosen];
   return (
     <Dialog title={TEXT.copyEmbed} closeLabel={TEXT.close} onClose={() => session.view.setState({ dialog: null })}>
+      {found === undefined && <progress className={form.waiting} aria-label={TEXT.copyEmbed} />}
       {found instanceof Error && <p role="alert">{TEXT.noEmbed(found.message)}</p>}
       {all?.length === 0 && <p>{TEXT.nothingDone}</p>}
       {all !== undefined && offer !== undefined && (

@@ -5,7 +5,7 @@ import { durationText } from '../../../../words/duration.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import parts from '../../../kit/Form.module.css';
-import { clockText } from '../../../kit/time.ts';
+import { minuteText } from '../../../kit/time.ts';
 import { beginComparison } from '../../../session/comparison.ts';
 import { useSession } from '../../../session/context.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';
@@ -51,8 +51,8 @@ function Branches() {
               />
               <span className={styles.grow}>
                 {TEXT.branchFacts(
-                  parent === undefined ? undefined : `${from ?? TEXT.deletedBranch} ${clockText(forkedAt)}`,
-                  clockText(isCurrent ? newest : end),
+                  parent === undefined ? undefined : `${from ?? TEXT.deletedBranch} ${minuteText(forkedAt)}`,
+                  minuteText(isCurrent ? newest : end),
                   acts,
                 )}
               </span>
