@@ -67,6 +67,10 @@ test('the shell and the editor see the same text, and neither a command nor an u
   await button(page, say('editor.takeTheirs')).click();
   await expect(text).toHaveText('three');
   await button(page, say('editor.openAny')).click();
+  await expect(page.getByRole('searchbox', { name: say('editor.search') })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await button(page, say('editor.openAny')).click();
   await button(page.getByRole('region', { name: say('editor.drafts') }), 'notes.txt one').click();
   await expect(tab(page, 'notes-2.txt', { isDraft: true })).toHaveAttribute('aria-selected', 'true');
 

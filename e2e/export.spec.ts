@@ -90,6 +90,34 @@ test('a story is recorded as a video and a GIF, and the cluster stays where it w
   await expect(playhead).toHaveAttribute('aria-valuetext', before ?? '');
 });
 
+test("a film shows the page's view, as a picture does", { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?shop&view=map&paused');
+  await node(page, 'kind-worker2').click({ button: 'right' });
+  await page
+    .getByRole('menuitem', { name: say('inspector/offers.cordon') })
+    .first()
+    .click();
+  await expect(storyPlace(page, 1, /\d+/)).toBeVisible();
+  const dialog = await openExport(page);
+  await dialog.getByLabel(say('export.withCaption')).uncheck();
+  const svg = String(await saved(page, say('export.svg')));
+  expect(svg).toMatch(/<text [^>]*>API server<\/text>/);
+  const files = [await saved(page, say('export.png')), await saved(page, say('export.gif'))];
+  const [picture = [], firstFrame = []] = await Promise.all(files.map((file) => thumbnailOf(page, file)));
+  const different = picture.filter((value, i) => Math.abs(value - (firstFrame[i] ?? 0)) > 24);
+  expect(different.length / picture.length).toBeLessThan(0.03);
+});
+
+/** The channels of an image's pixels, at a small size. */
+const thumbnailOf = (page: Page, file: Buffer): Promise<number[]> =>
+  page.evaluate(async (base64) => {
+    const bytes = Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0));
+    const size = { resizeWidth: 96, resizeHeight: 48, resizeQuality: 'high' } as const;
+    const context = new OffscreenCanvas(size.resizeWidth, size.resizeHeight).getContext('2d');
+    context?.drawImage(await createImageBitmap(new Blob([bytes]), size), 0, 0);
+    return [...(context?.getImageData(0, 0, size.resizeWidth, size.resizeHeight).data ?? [])];
+  }, file.toString('base64'));
+
 test('a handout has a picture for each stop, and can keep its answers for the end', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('learn/scheduler.html');

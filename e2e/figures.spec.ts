@@ -54,6 +54,7 @@ test.beforeAll(async () => {
         </kube-orrery>`),
       '/lesson.html': page(lesson),
       '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
+      '/wide-font.html': page('<div style="font-family:monospace"><kube-orrery figure="probe.txt"></kube-orrery></div>'),
       '/probe.txt': PROBE,
       '/encodings.html': page(
         '<kube-orrery figure="wide.txt"></kube-orrery><kube-orrery figure="latin.txt"></kube-orrery>',
@@ -180,6 +181,58 @@ test('a figure in a file beside the page is saved as PNG, GIF and video, also af
     expect(bytes.length).toBeGreaterThan(5_000);
   }
 });
+
+test("in a site's wide font, no text of a saved PNG or SVG runs into the next", { tag: '@long' }, async ({ page }) => {
+  const save = async (item: string): Promise<string> => {
+    await page.getByRole('button', { name: say('figure-player.more') }).click(SLOW);
+    const saving = page.waitForEvent('download', SLOW);
+    await page.getByRole('menuitem', { name: item }).click();
+    const path = test.info().outputPath((await saving).suggestedFilename());
+    await (await saving).saveAs(path);
+    return path;
+  };
+  await page.goto(`${docs.url}wide-font.html`);
+  await expect(page.getByRole('button', { name: BREAK_PROBE })).toBeVisible(SLOW);
+  const painted = await page.evaluateHandle(() => {
+    const texts: PlacedText[] = [];
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y, most) {
+      const width = Math.min(this.measureText(text).width, most ?? Infinity);
+      const left = x - width * (this.textAlign === 'right' ? 1 : this.textAlign === 'center' ? 0.5 : 0);
+      const { a: scale, e, f } = this.getTransform();
+      texts.push({ text, left: left + e / scale, right: left + width + e / scale, line: y + f / scale });
+      fillText.call(this, text, x, y, most);
+    };
+    return texts;
+  });
+  await save(say('figure-player.png'));
+  const inPng = await painted.jsonValue();
+  await page.setContent(readFileSync(await save(say('figure-player.svg')), 'utf8'));
+  const inSvg = await page.locator('text').evaluateAll((texts) =>
+    texts.map((one) => {
+      const { left, right, bottom } = one.getBoundingClientRect();
+      return { text: one.textContent, left, right, line: bottom };
+    }),
+  );
+  for (const texts of [inPng, inSvg]) {
+    expect(texts.length).toBeGreaterThan(8);
+    expect(runTogether(texts)).toEqual([]);
+  }
+});
+
+interface PlacedText {
+  readonly text: string;
+  readonly left: number;
+  readonly right: number;
+  readonly line: number;
+}
+
+const runTogether = (texts: readonly PlacedText[]): string[] =>
+  texts.flatMap((one) =>
+    texts
+      .filter(({ left, line }) => Math.abs(line - one.line) < 3 && left > one.left && left < one.right + 1)
+      .map(({ text }) => `${one.text}|${text}`),
+  );
 
 test('an element reads a file in UTF-16 without a byte order mark, and names another encoding', {
   tag: '@long',

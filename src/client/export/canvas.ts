@@ -1,7 +1,8 @@
 /** Paints scenes on a canvas, for PNG files and for the frames of a video. */
 import { type Caption, withCaption } from '../../scene/kit/caption.ts';
 import { CANVAS } from '../../scene/kit/colours.ts';
-import { paintShapes } from '../../scene/kit/drawing/paint-shapes.ts';
+import type { Shape } from '../../scene/kit/drawing/shapes.ts';
+import { isTooWide, paintShapes } from '../../scene/kit/drawing/paint-shapes.ts';
 import { sceneShapes } from '../../scene/kit/drawing/scene-shapes.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
@@ -31,6 +32,13 @@ export async function pngOf(scene: Scene, options: PngOptions = {}): Promise<Blo
   const blob = await new Promise<Blob | null>((resolve) => context.canvas.toBlob(resolve, 'image/png'));
   if (blob === null) throw new Error(TEXT.noCanvas);
   return blob;
+}
+
+/** The option `isTooWide` of an SVG in a site's own font. */
+export async function rulerFor(look: Look): Promise<(shape: Shape) => boolean> {
+  const palette = paletteOf(look);
+  const context = await canvasFor({ width: 1, height: 1 }, palette);
+  return (shape) => isTooWide(context, shape, palette);
 }
 
 /** A canvas does not wait for a font, so this does. One that fails to load leaves the next of its list. */

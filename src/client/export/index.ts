@@ -1,5 +1,5 @@
 /** Makes files of scenes. It needs no React. Load it with `import()` when the reader asks for an export. */
-export { pngOf } from './canvas.ts';
+export { pngOf, rulerFor } from './canvas.ts';
 export { FRAME_MS, type MovieFormat, type MovieFrame, movieOf } from './movie.ts';
 export { svgOf } from './svg.ts';
 

@@ -44,31 +44,32 @@ export function captionScene({ lines, note }: Caption, width: number, height?: n
   const indent = lines.some(({ component }) => component !== undefined) ? INDENT : 0;
   const room = width - 2 * margin - indent;
   const top = note === undefined ? 0 : NOTE;
-  const rowsAt = (size: number) =>
-    lines.flatMap((line) =>
-      wrap(line.text, { size, isBold: line.isBold }, room, 99).map((words, i) => ({
-        ...line,
-        words,
-        isFirst: i === 0,
-      })),
-    );
-  const heightAt = (size: number): number => top + rowsAt(size).length * size * LEADING;
+  const hasHeadline = lines.some(({ isBold }) => isBold);
+  const rowsAt = (largest: number) =>
+    lines.flatMap((line) => {
+      const isQuiet = hasHeadline && !line.isBold;
+      const size = isQuiet ? Math.min(largest, TYPE.m) : largest;
+      const style = { size, isBold: line.isBold, colour: isQuiet ? SOFT : INK };
+      return wrap(line.text, style, room, 99).map((words, i) => ({ ...line, words, style, isFirst: i === 0 }));
+    });
+  const heightOf = (rows: ReturnType<typeof rowsAt>): number =>
+    rows.reduce((sum, { style }) => sum + style.size * LEADING, top);
+  const heightAt = (size: number): number => heightOf(rowsAt(size));
   let size = Math.round(clamp(width / 62, TYPE.m, TYPE.xl));
   while (height !== undefined && size > 12 && heightAt(size) > height - PAD) size--;
   const whole = height ?? Math.ceil(heightAt(size) + 2 * PAD);
   const first = note === undefined ? Math.max(PAD / 2, (whole - heightAt(size)) / 2) : PAD - 2;
-  const hasHeadline = lines.some(({ isBold }) => isBold);
   let numbers = 0;
   const marks: Mark[] = [
     { type: 'rect', x: 0, y: 0, width, height: whole, fill: SURFACE },
     { type: 'path', d: `M0 0.5H${width}`, stroke: LINE },
     ...row(margin, width - margin, first + NOTE / 2 - 1, [note && text(note, { colour: SOFT })]),
-    ...rowsAt(size).flatMap(({ words, component, isBold, isFirst }, i) => {
-      const y = Math.round(first + top + (i + 0.5) * size * LEADING);
+    ...rowsAt(size).flatMap(({ words, component, style, isFirst }, i, rows) => {
+      const y = Math.round(first + heightOf(rows.slice(0, i)) + (style.size * LEADING) / 2);
       const number = isFirst && component !== undefined && stepNumber(++numbers, size + 3);
       return [
         ...(number ? number.draw(margin, y) : []),
-        ...text(words, { size, isBold, colour: hasHeadline && !isBold ? SOFT : INK }).draw(margin + indent, y),
+        ...text(words, style).draw(margin + indent, y),
       ];
     }),
   ];

@@ -22,6 +22,8 @@ export interface SvgOptions {
   readonly darkPalette?: Palette;
   /** `@font-face` rules. Viewers that ignore them take the next family of the palette. */
   readonly fontFaces?: string;
+  /** For a font that may be wider than Inter. Such a text is narrowed, or it would run into the next word. */
+  isTooWide?(shape: Shape): boolean;
 }
 
 /**
@@ -29,7 +31,7 @@ export interface SvgOptions {
  * The same scene always gives the same bytes.
  */
 export function sceneToSvg(scene: Scene, options: SvgOptions): string {
-  const { title, description, palette, darkPalette, fontFaces = '' } = options;
+  const { title, description, palette, darkPalette, fontFaces = '', isTooWide } = options;
   const width = Math.ceil(scene.width);
   const height = Math.ceil(scene.height);
   const darkClasses = new Map<string, string>();
@@ -44,13 +46,16 @@ export function sceneToSvg(scene: Scene, options: SvgOptions): string {
     darkClasses.set(rule, darkClasses.get(rule) ?? `orrery-${name[0]}${rule.replace(/^\w+:|\W/g, '')}`);
     return [darkClasses.get(rule) as string];
   };
-  const shapeText = ({ tag, attributes: { className, ...attributes }, text }: Shape): string => {
+  const shapeText = (shape: Shape): string => {
+    const { tag, text, room } = shape;
+    const { className, ...attributes } = shape.attributes;
     const paints = ['fill', 'stroke'].flatMap((name) =>
       (attributes[name] ?? 'none') === 'none' ? [] : [[name, String(attributes[name])] as const],
     );
     const all = {
       ...attributes,
       ...Object.assign({}, ...paints.map(([name, colour]) => painted(name, colour))),
+      ...(isTooWide?.(shape) && { textLength: room, lengthAdjust: 'spacingAndGlyphs' }),
       fontFamily: className === 'mono' ? palette.mono : undefined,
       class: paints.flatMap(([name, colour]) => darkClass(name, colour)).join(' ') || undefined,
     };
@@ -96,7 +101,7 @@ function element(tag: string, attributes: Attributes, content?: string): string 
 }
 
 const attributeName = (name: string): string =>
-  name === 'viewBox' ? name : name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  /^(viewBox|textLength|lengthAdjust)$/.test(name) ? name : name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
 /** The last digits of a sine differ between JavaScript engines, and nobody sees them. */
 const rounded = (value: string): string => value.replace(/(\d\.\d{3})\d+(?![\de])/g, '$1');

@@ -18,9 +18,7 @@ export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly 
     }
     if (fill !== 'none') context.fillStyle = palette.colour(String(fill));
     if (tag === 'text') {
-      const { fontWeight = 400, fontSize, className, letterSpacing = 0 } = attributes;
-      context.font = `${fontWeight} ${fontSize}px ${className === 'mono' ? palette.mono : palette.font}`;
-      context.letterSpacing = `${letterSpacing}px`;
+      setType(context, attributes, palette);
       context.textAlign = attributes.textAnchor === 'end' ? 'right' : attributes.textAnchor ? 'center' : 'left';
       context.fillText(text, x, y, room && room + ROUNDING);
     } else {
@@ -38,4 +36,18 @@ export function paintShapes(context: CanvasRenderingContext2D, shapes: readonly 
     }
     context.restore();
   }
+}
+
+/** Whether a text takes more room in the palette's font than it was measured with. */
+export function isTooWide(context: CanvasRenderingContext2D, shape: Shape, palette: Palette): boolean {
+  const { attributes, text, room } = shape;
+  if (text === undefined || !room) return false;
+  setType(context, attributes, palette);
+  return context.measureText(text).width > room + ROUNDING;
+}
+
+function setType(context: CanvasRenderingContext2D, attributes: Shape['attributes'], palette: Palette): void {
+  const { fontWeight = 400, fontSize, className, letterSpacing = 0 } = attributes;
+  context.font = `${fontWeight} ${fontSize}px ${className === 'mono' ? palette.mono : palette.font}`;
+  context.letterSpacing = `${letterSpacing}px`;
 }

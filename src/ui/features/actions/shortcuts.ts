@@ -13,7 +13,9 @@ export function listenToKeys(session: Session, target: Document): () => void {
     if (event.key === ' ' && isPressable(place)) return;
     if (SCROLLING.has(event.key) && isScroller(place)) return;
     const pressed = nameOf(event);
-    const { selection } = session.view.getState();
+    const { selection, dialog } = session.view.getState();
+    // A dialog that a tool has opened is closed by the browser, and no action may act behind it.
+    if (dialog === null && place instanceof Element && place.closest('dialog:modal') !== null) return;
     const action = ACTIONS.find(
       (candidate) => candidate.keys?.includes(pressed) && candidate.enabled(session, selection),
     );

@@ -79,6 +79,7 @@ export default function OpenDialog({ onClose }: { onClose(): void }): ReactNode 
           ))}
         </Group>
         <Gallery matches={matches} onOpen={(example) => open(openAsTab(session, example))} />
+        <p className={styles.none}>{TEXT.noMatch}</p>
       </div>
     </Dialog>
   );

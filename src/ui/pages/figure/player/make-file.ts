@@ -6,6 +6,7 @@ import {
   type MovieFrame,
   movieOf,
   pngOf,
+  rulerFor,
   svgOf,
 } from '../../../../client/export/index.ts';
 import { plainText } from '../../../../model/figures/figure.ts';
@@ -39,7 +40,7 @@ export async function makeFile(order: FileOrder): Promise<File> {
   });
   const blob =
     format === 'svg'
-      ? new Blob([svgOf(scene, { ...look, title, caption })], { type: 'image/svg+xml' })
+      ? new Blob([svgOf(scene, { ...look, title, caption, isTooWide: await rulerFor(look) })], { type: 'image/svg+xml' })
       : format === 'png'
         ? await pngOf(scene, { ...look, caption })
         : await movieOf(framesOf(film, format, setting), {
