@@ -83,6 +83,7 @@ test('on a phone an undo moves nothing, a menu leaves its pod in sight, and a Re
   }
   await page.keyboard.press('Escape');
   await expect(selectionMenu(page)).toBeHidden();
+  await object(page, 'Deployment', 'api').click();
   await object(page, 'ReplicaSet', 'api-').click();
   await expect(selectionMenu(page)).toHaveAccessibleName(/ReplicaSet api-/);
 

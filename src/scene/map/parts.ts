@@ -2,6 +2,8 @@
 
 import type { MapLayer } from '../../model/map-layers.ts';
 import { MAP_DETAILS, showsPart } from '../../model/shown-parts.ts';
+import type { Focus } from '../kit/focus.ts';
+import { isFar, roomAround } from '../kit/staging.ts';
 
 export const AGENTS = ['kube-proxy', 'kubelet', 'containerd', 'cni'] as const;
 
@@ -72,6 +74,10 @@ const OF_LAYERS: Readonly<Record<MapLayer, readonly Part[]>> = {
   capacity: ['capacity'],
   storage: ['storage'],
 };
+
+/** The map shows the reader's whole cluster, near or from afar, and not what a lesson or a figure has composed. */
+export const isUncomposed = (focus: Focus): boolean =>
+  roomAround(focus).isSteady === true || (isFar(focus) && focus.only === undefined);
 
 /** Whether objects say how they are doing. */
 export const showsStatus = (parts: Parts): boolean => parts.has('causes') || parts.has('status');

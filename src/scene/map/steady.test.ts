@@ -12,6 +12,7 @@ import { isSystemKey, keyIn } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import '../../words/index.ts';
 import { falseClaims } from '../../testing/map/claims.ts';
+import { isBelowNodes } from '../../testing/map/owners.ts';
 import { wordCount } from '../../testing/pictures/flaws.ts';
 import { anyFocus, type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
@@ -231,10 +232,16 @@ it('has the control plane and no street, whatever the story is about', () => {
   expect(textOf(traffic.boxes)).not.toMatch(/API server|customers/);
 });
 
-it('on a phone, both Deployments of three tiers have their ReplicaSet beside them', () => {
-  const { boxes } = look(running(THREE_TIERS), STAGES[2]);
-  const sets = boxes.filter(({ selects }) => selects?.type === 'object' && selects.key.startsWith('ReplicaSet/'));
-  expect(sets).toHaveLength(2);
+it('on a phone, each of three tiers has its record in the API server, and a selected Deployment its ReplicaSet', () => {
+  const watched = running(THREE_TIERS);
+  const rows = look(watched, STAGES[2]).rows?.filter((id) => /^\w+\/default\//.test(id)) ?? [];
+  expect(rows).toHaveLength(3);
+  for (const key of rows) {
+    const { boxes } = look(watched, STAGES[2], { selection: { type: 'object', key } });
+    const records = boxes.filter(({ id }) => rows.includes(id) || id.startsWith('ReplicaSet/'));
+    expect(records.every((record) => isBelowNodes(boxes, record))).toBe(true);
+    expect(records).toHaveLength(key.startsWith('Deployment/') ? 4 : 3);
+  }
 });
 
 it('on a phone, a note about a dead node begins with "but" only after the status that it qualifies', () => {
@@ -246,7 +253,7 @@ it('on a phone, a note about a dead node begins with "but" only after the status
   watched.cluster.advance(2_000);
   const headingAt = (width: number): string =>
     textOf(look(watched, { ...STAGES[2], width }).boxes.filter(({ id }) => id === 'Deployment/default/shop'));
-  expect(headingAt(388)).toBe('Deployment shop worker2 is off');
+  expect(headingAt(310)).toBe('Deployment shop worker2 is off');
   expect(headingAt(520)).toMatch(/3 of 3.* but worker2 is off/);
 });
 

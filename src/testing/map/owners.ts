@@ -8,7 +8,7 @@ import { bottom, right } from '../../scene/kit/geometry.ts';
 import type { Box, Scene } from '../../scene/kit/scene.ts';
 import type { Watched } from '../scenes/clusters.ts';
 
-/** On a phone, the records of a lone workload are in the API server below the nodes. */
+/** On a phone, the records are in the API server below the nodes. */
 export function isBelowNodes(boxes: readonly Box[], record: Box): boolean {
   const server = boxes.find(({ id }) => id === 'apiserver');
   const isBelow = boxes.every((one) => !one.id.startsWith('tray/') || bottom(one) <= (server?.y ?? 0));

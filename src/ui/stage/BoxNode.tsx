@@ -87,6 +87,7 @@ function Target({ box }: { readonly box: Box }): ReactNode {
       className={styles.target}
       style={handle && { left: handle.x, top: handle.y, width: handle.width, height: handle.height }}
       data-part={id}
+      data-tile={(box.pods && Math.abs(box.width - box.height) < 1) || undefined}
       data-pointed={isPointed || undefined}
       data-term={isSelected ? undefined : term}
       title={tooltip}

@@ -8,7 +8,7 @@ import { type App, byAge, revisionNumberOf, templateOf } from '../../kit/apps.ts
 import { APP_COLOURS, mix, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { roomAround } from '../../kit/staging.ts';
+import { isUncomposed } from '../parts.ts';
 
 export interface Version {
   /** Absent for a workload that has only ever run one set of images, unless it is in the middle of a rollout. */
@@ -64,11 +64,11 @@ export class AppVersions {
 }
 
 /**
- * By the names of a workload's ReplicaSets or ControllerRevisions. In free play, each new set of images takes the next
+ * By the names of a workload's ReplicaSets or ControllerRevisions. In free play, also when that is presented, each new set of images takes the next
  * hue that no app has, and keeps it. A lesson's apps keep the colours that its other pictures give them.
  */
 function releasesOf({ state, apps, focus }: Sheet, app: App): Map<string, Version> {
-  if (app.isSystem || !roomAround(focus).isSteady) return new Map();
+  if (app.isSystem || !isUncomposed(focus)) return new Map();
   const keys = state
     .ownedBy(app.object.metadata.uid ?? '')
     .filter((key) => /^(ReplicaSet|ControllerRevision)\//.test(key));

@@ -30,7 +30,6 @@ it('marks each assumed image in free play, but not a described one', () => {
   const images = { typo: 'orery/shop:1.0', shop: 'orrery/shop:1.0', own: 'my/own:1' };
   expect(markedAfter(images)).toEqual(['Deployment/default/typo']);
   expect(markedAfter({}, false)).toEqual([]);
-  expect(markedAfter({ cart: 'acme/cart:1', search: 'acme/search:1' }).sort()).toEqual(
-    ['cart', 'search', 'typo'].map((name) => `Deployment/default/${name}`),
-  );
+  expect(markedAfter({ cart: 'acme/cart:1' }).sort()).toEqual(['Deployment/default/cart', 'Deployment/default/typo']);
+  expect(markedAfter({ search: 'acme/search:1' })).toEqual(['apiserver']);
 });

@@ -26,7 +26,7 @@ export function assumedImageNotesOf({ state, focus }: Sheet, rows: readonly Row[
 }
 
 /** Of more rows than this, the API server says it once. */
-const MOST_MARKED = 3;
+const MOST_MARKED = 2;
 
 export function assumedImagesIn({ rows }: Contents): Note | undefined {
   const { length } = rows.filter(({ aside }) => aside);

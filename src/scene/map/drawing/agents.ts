@@ -10,8 +10,9 @@ import { FINE } from '../../kit/sheet/units.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
 import { agentName, agentRow, hasCards, type PlacedAgent } from '../layout/agents.ts';
-import type { PlacedColumn } from '../layout/index.ts';
+import type { Layout, PlacedColumn } from '../layout/index.ts';
 import { widthOf } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { SHARED } from '../text.ts';
 import type { MapDrawing, MapSheet } from './shared.ts';
 import { addSwitch } from './switches.ts';
@@ -24,12 +25,32 @@ const ICONS: Readonly<Record<string, IconName>> = {
 };
 
 export function addAgents(map: MapDrawing): void {
-  for (const column of map.layout.columns)
-    for (const agent of agentsOn(map, column)) addAgent(map, agent, column.node ?? '');
+  const { layout, contents } = map;
+  const isIntroduced = introducesAgents(map);
+  for (const [i, column] of layout.columns.entries())
+    for (const agent of agentsOn(map, column, isIntroduced ? contents.agents[i] : undefined))
+      addAgent(map, agent, column.node ?? '');
 }
 
+/** Where icons have no room for names, each node names one of them, while there is nothing else to say in that line. */
+function introducesAgents(map: MapDrawing): boolean {
+  const { sheet, layout } = map;
+  if (!isUncomposed(sheet.focus) || layout.agents.form !== 'icons') return false;
+  const hasNotes = sharesNotes(layout) && sheet.boxes.some(({ id }) => id.startsWith('notes/'));
+  return !hasNotes && !layout.columns.some((column) => hasSubject(map, column));
+}
+
+const hasSubject = (map: MapDrawing, column: PlacedColumn): boolean =>
+  agentsOn(map, column).some(({ isSubject }) => isSubject);
+
+const sharesNotes = ({ notes, agents }: Layout): boolean => notes.y > agents.y;
+
+/** The name of an agent that acts or is down has taken the line of the node's notes. */
+export const namesAgentInstead = (map: MapDrawing, column: PlacedColumn): boolean =>
+  sharesNotes(map.layout) && hasSubject(map, column);
+
 /** A folded column has none. */
-function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] {
+function agentsOn(map: MapDrawing, { node, area }: PlacedColumn, introduced?: string): PlacedAgent[] {
   const { sheet, contents, layout } = map;
   if (node === undefined || !sheet.state.machine(node)) return [];
   const { selection } = sheet.focus;
@@ -37,7 +58,8 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn): PlacedAgent[] 
     const address = `${id}@${node}`;
     const hasSwitch = id !== 'cni' && sheet.isAskedFor(`switch/${address}`);
     const isSelected = selection?.type === 'component' && selection.address === address;
-    const isSubject = hasSwitch || isSelected || ['acting', 'down'].includes(agentMode(map, id, node));
+    const isSubject =
+      hasSwitch || isSelected || id === introduced || ['acting', 'down'].includes(agentMode(map, id, node));
     return { id, name: agentName(id), isSubject, hasSwitch };
   });
   return agentRow(agents, layout.agents, area);

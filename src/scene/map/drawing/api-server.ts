@@ -26,19 +26,21 @@ import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { assumedImagesIn } from '../contents/assumed-images.ts';
-import { endpointsText } from '../contents/bars.ts';
+import { endpointsText, serviceLabel } from '../contents/bars.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
 import { type NodeStatus, nodeCounts, nodeStatusesOf } from '../contents/records.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { pagerInFoot } from '../layout/shelf.ts';
 import { GAP, TABLE_LINE, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isStriped } from './headings.ts';
+import { hasSign } from './pipes.ts';
 import { addRecords } from './records.ts';
 import { addReplicas } from './replicas.ts';
 import { hueIn } from './shapes.ts';
-import { leftOf, type MapDrawing, type MapSheet, noteText, noteWidth, rightOf } from './shared.ts';
+import { leftOf, type MapDrawing, type MapSheet, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 import { addSwitch } from './switches.ts';
 import { highlight, sizeOfTitle } from './tree.ts';
 
@@ -78,7 +80,9 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   });
   const room = right(line) - right(boundsOf(title)) - 2 * GAP;
   const own: Note = { words: says[0] ?? '', short: says[1], shortest: says[2], colour: mode === 'down' ? BAD : SOFT };
-  const news = layout.side === 'plane' ? assumedImagesIn(contents) : newsOfNodes(nodeStatusesOf(contents));
+  const news =
+    (plane.nodes ? undefined : newsOfNodes(nodeStatusesOf(contents))) ??
+    (plane.nodes || plane.records ? assumedImagesIn(contents) : undefined);
   const remark = mode === 'down' ? own : (news ?? own);
   if (mode === 'down') drawn.red.add(id);
   const tint = mode === 'down' ? BAD_SURFACE : isAbsent ? SUNKEN : ACTING_SURFACE;
@@ -112,10 +116,15 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   addReplicas(map, name, replicas, strip);
   if (plane.nodes) addNodeRecords(map, plane.nodes, area);
   else if (plane.records === undefined) return;
+  else if (layout.shelf.height > 0) sheet.lines('rule/shelf', divider(inset(area, 1, 0), layout.shelf.y));
   for (const [i, row] of layout.rows.entries()) {
     if (i > 0 && (row.table || !row.isThin) && !isStriped(layout))
-      sheet.lines(`rule/${row.id}`, divider(header, row.area.y));
-    for (const bar of row.table?.services ?? []) addServiceRecord(map, row, bar, bar.area, row.table?.isListed);
+      sheet.lines(`rule/${row.id}`, divider(header, (plane.records && row.table ? row.table : row).area.y));
+    for (const bar of row.table?.services ?? [])
+      addServiceRecord(map, row, bar, bar.area, {
+        isListed: row.table?.isListed,
+        isControl: layout.side === 'plane' && !hasSign(map, row, bar),
+      });
     if (row.table || !contents.parts.has('services')) continue;
     for (const bar of row.bars)
       if (!bar.isThin && !drawn.records.has(bar.key))
@@ -160,7 +169,9 @@ function addNodeRecords(map: MapDrawing, foot: Rect, server: Rect): void {
   });
   sheet.lines('rule/nodes', divider(inset(server, 1, 0), shelf.y));
   const start = right(boundsOf(title)) + GAP;
-  const end = shelf.isInFoot && shelf.system ? shelf.system.x : right(foot);
+  const hasPager = layout.rows.some(({ chips, related }) => chips.length < related.length);
+  const buttons = hasPager ? pagerInFoot(shelf) : shelf.system;
+  const end = shelf.isInFoot && buttons ? buttons.x - GAP : right(foot);
   addRecords(map, nodeCounts(nodes), rect(start, foot.y, end - start, foot.height), {
     align: shelf.isInFoot ? 'start' : 'end',
     isPlain: true,
@@ -177,7 +188,7 @@ export function addServiceRecord(
   row: Pick<PlacedRow, 'colour' | 'stepsBack'>,
   { id, key, service }: Pick<PlacedBar, 'id' | 'key' | 'service'>,
   area: Rect,
-  isListed = false,
+  { isListed = false, isControl = false } = {},
 ): void {
   const { sheet, contents, drawn } = map;
   const { state } = sheet;
@@ -232,12 +243,13 @@ export function addServiceRecord(
   const hasRoom = start - right(boundsOf(title)) > widthOf('00') + 20;
   drawn.spots.set(key, hasRoom ? point(start - 24, y) : point(right(area) + 14, y));
   drawn.records.set(key, area);
-  // Its sign on the pipe has its name for the keyboard.
+  // Where it has a sign on its pipe, that is what the reader selects.
   sheet.add(`record/${id}`, drawing, {
     area: inset(area, -GAP, 0),
     glides: true,
     aliases: [`endpoints/${key}`],
     tooltip: `Service ${name}: ${whole}`,
+    ...(isControl && { label: serviceLabel(state, service, contents.failures), selects: selecting(key) }),
   });
 }
 

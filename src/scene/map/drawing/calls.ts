@@ -38,7 +38,8 @@ export function addCalls(map: MapDrawing): CallTracks {
     const { row, bar } = bars.find((one) => one.bar.id === service) ?? {};
     if (from === undefined || row === undefined || bar === undefined || !isDrawn(map, row, bar)) continue;
     // On a phone, a call has to pass behind the headings of the rows.
-    const isCrossed = layout.side === 'none' && row.heading !== undefined && !roomAround(sheet.focus).isCompact;
+    const isCrossed =
+      layout.side === 'none' && row.heading !== undefined && !row.table && !roomAround(sheet.focus).isCompact;
     const isNext =
       layout.rows[layout.rows.indexOf(from) + 1] === row && isUppermost(row, bar) && row.remarks.length === 0;
     const isInFocus =
@@ -60,7 +61,7 @@ export function addCalls(map: MapDrawing): CallTracks {
       const width = isRed ? px(1.5) : px(2.5);
       const tip = point(cell.column.ruleX, (bar.strip?.y ?? bar.y - (bar.isThin ? 0 : px(10))) - px(3));
       // Only one that comes straight down has room for a head.
-      const hasHead = isNext && !isCrossed && (points.at(-2)?.y ?? tip.y) < tip.y - px(14);
+      const hasHead = isNext && !isCrossed && !row.isStrung && (points.at(-2)?.y ?? tip.y) < tip.y - px(14);
       sheet.lines(`call/${id}`, [
         line(points, { stroke: isRed ? BAD : hue, strokeWidth: width, radius: 12, isDashed: isRed }),
         hasHead && arrowhead(tip, isRed ? BAD : hueIn(row, row.colour)),

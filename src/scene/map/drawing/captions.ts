@@ -16,8 +16,9 @@ import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { onPipe } from './pipes.ts';
 import { nameOf, nameShape } from './pod-names.ts';
-import { type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
+import { areVersionsFirst, type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
 
 const PITCH = LINE - 2;
 /** A row that is so high has room for two lines beside its pods, below its pipe. */
@@ -93,9 +94,13 @@ export function addCaptions(
   const lines = isBelow || row.cells.height < LEAST_FOR_TWO ? [] : inTwoLines(note, summary);
   map.sheet.add(
     `word/${row.id}/${column.id}`,
-    lines.length > 0
-      ? lines.map((one, i) => noteText(shifted(at, 0, (i - 0.5) * SMALL), one, summary.width))
-      : noteText(at, note, room.width, isBelow ? 'middle' : 'start'),
+    onPipe(
+      map,
+      row,
+      lines.length > 0
+        ? lines.map((one, i) => noteText(shifted(at, 0, (i - 0.5) * SMALL), one, summary.width))
+        : noteText(at, note, room.width, isBelow ? 'middle' : 'start'),
+    ),
   );
 }
 
@@ -151,9 +156,11 @@ export function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow)
 }
 
 /** Those that the spelled-out rule lists. A version never takes an address's place when another rule is opened. */
-function showsAddress({ contents, layout }: MapDrawing, { services }: PlacedRow, { tag }: ShownPod): boolean {
+function showsAddress(map: MapDrawing, row: PlacedRow, { tag }: ShownPod): boolean {
+  const { contents, layout } = map;
   if (contents.parts.has('addresses')) return true;
-  return layout.rules.form !== 'dots' && services.some((one) => one === contents.service || tag !== undefined);
+  if (layout.rules.form === 'dots' || areVersionsFirst(map, row)) return false;
+  return row.services.some((one) => one === contents.service || tag !== undefined);
 }
 
 /** The label that the pods have where their Service's selector wants another, from the longest wording to the shortest. */
@@ -198,7 +205,9 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   const showsName = name !== undefined && !upper && (lower === undefined || linesIn(room) > 1);
   const hasUpper = showsName || upper !== undefined;
   const above = hasUpper && lower ? PITCH / 2 : 0;
-  const at = isBeside ? point(room.x, centre(room).y - above) : point(centre(room).x, room.y + 12);
+  const at = isBeside
+    ? point(room.x, above > 0 ? centre(room).y - above : centre(area).y)
+    : point(centre(room).x, room.y + 12);
   const align = isBeside ? 'start' : 'middle';
   const colour = row.stepsBack || pod.tile.state === 'gone' ? SOFT : INK;
   const drawing = [
@@ -209,5 +218,5 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
       : lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
   ];
   const mayTravel = pod.pod.status?.phase === 'Pending';
-  sheet.add(`word/${id}`, drawing, { glides: true, ...(mayTravel && { waitsFor: id }) });
+  sheet.add(`word/${id}`, onPipe(map, row, drawing), { glides: true, ...(mayTravel && { waitsFor: id }) });
 }

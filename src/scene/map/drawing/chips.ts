@@ -14,7 +14,7 @@ import { type Entrance, entranceId } from '../contents/entrances.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import { MARGIN } from '../layout/members.ts';
 import type { PlacedRow } from '../layout/rows.ts';
-import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
+import { chipsOnShelf, pagerInFoot, pagerOf } from '../layout/shelf.ts';
 import { BESIDE_PIPE } from '../layout/top.ts';
 import { GAP, type Placed, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -25,25 +25,25 @@ import { wallOf } from './walls.ts';
 /** A chip in a narrow gutter shows about so many letters of a name. */
 const ALIKE = 8;
 
+const isInServer = ({ layout }: MapDrawing): boolean => layout.side === 'plane' || layout.plane?.records !== undefined;
+
 export function addChips(map: MapDrawing): void {
   const { layout } = map;
   const ids = new Set<string>();
-  const add = (chip: Placed<Chip>, place: string, isPlain = layout.side === 'plane'): void => {
+  const add = (chip: Placed<Chip>, place: string, isPlain = isInServer(map)): void => {
     const id = chip.entrance ? entranceId(chip.entrance) : chip.key;
     // An object that affects several rows stands in each of them.
     addChip(map, ids.has(id) ? `${id}#${place}` : id, chip, isPlain);
     ids.add(id);
   };
   for (const chip of layout.top.entrances) add(chip, 'way', isBesidePipe(map, chip));
-  for (const row of layout.rows)
-    for (const chip of row.chips)
-      add(aboveWall(map, row, chip), row.id, layout.side === 'plane' || row.table !== undefined);
+  for (const row of layout.rows) for (const chip of row.chips) add(aboveWall(map, row, chip), row.id);
   for (const chip of addShelf(map)) add(chip, 'shelf');
 }
 
 /** A node port is a caption. */
 const isBesidePipe = ({ layout }: MapDrawing, { area }: Placed<Chip>): boolean =>
-  !layout.top.street && area.x === layout.top.exit.x + BESIDE_PIPE;
+  !layout.top.street && Math.abs(area.x - layout.top.exit.x - BESIDE_PIPE) < 0.01;
 
 /** A policy that has the line above its row to itself stands above its wall. */
 function aboveWall(map: MapDrawing, row: PlacedRow, chip: Placed<Chip>): Placed<Chip> {
@@ -132,7 +132,7 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
     y: foot ? centre(foot).y - area.height / 2 : area.y + shelf.y + (layout.side === 'plane' ? 7 : 2),
   });
   const isAlone =
-    layout.side === 'plane' &&
+    isInServer(map) &&
     !foot &&
     !shelf.isOpen &&
     contents.shelf.length === 0 &&
@@ -148,13 +148,13 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   const all = shelf.isFixed ? contents.shelf : [...contents.shelf, ...chipsOf(hidden)];
   const wanted = shelf.isOpen ? all : [...chipsOf(hidden.filter(matters)), ...contents.shelf];
   const more = new Set(all.map(({ key }) => key)).size;
-  const shown = chipsOnShelf(shelf, wanted, more > wanted.length);
+  const shown = foot ? [] : chipsOnShelf(shelf, wanted, more > wanted.length);
   const left = more - new Set(shown.map(({ key }) => key)).size;
   if (!shelf.isFixed && (shelf.isOpen || left > 0)) {
     const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.objects(left);
     const hasLine = shown.every(({ area }) => area.y > 0);
-    const place = lowered(pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
-    const isFirst = hasLine && layout.side === 'plane';
+    const place = lowered(foot ? pagerInFoot(shelf) : pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
+    const isFirst = hasLine && isInServer(map) && !foot;
     const area = isFirst ? { ...place, x: shelf.room.x } : place;
     const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), colour: SOFT };
     sheet.add(

@@ -45,7 +45,7 @@ export function addHeadings(map: MapDrawing): void {
     const ground = isStriped(layout)
       ? isShaded && across.map((part) => box(part, { radius: 0, fill: mix(SURFACE, 55, 'transparent') }))
       : i > 0 &&
-        layout.side !== 'none' &&
+        (layout.side !== 'none' || row.table !== undefined) &&
         across.map((part) => box({ ...part, height: px(1) }, { radius: 0, fill: LINE }));
     sheet.backdrop(`ground/${row.id}`, ground, { area, glides: true, connectsTo: connectable(map, row) });
     if (isShaded && layout.side === 'plane' && layout.plane) {
@@ -76,16 +76,18 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const { title, stepper } = heading;
   const { table } = row;
   const isInline = layout.side === 'none' && table === undefined;
-  const isBrief = row.isThin && !isInline && table === undefined;
+  const isBrief = row.isThin && !isInline && (table === undefined || layout.side === 'none');
   const tab = isBrief || (hasTabs(map, row) && table === undefined) ? addTab(map, row, title) : 0;
   const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
   const line = inset(afterTab, isInline ? MARGIN : 0, 0);
   const hasAllRecords = table?.branches.some(({ owner, listed, counted }) => owner ?? listed[0] ?? counted[0]) ?? false;
   if (table) addTree(map, row, title, table.branches);
   const hasOwners = isInline && layout.plane && includes(sheet.focus, 'smallPrint');
-  const owners = hasOwners
+  const active = hasOwners
     ? ownersOf(sheet, { ...row, chips: row.related }).filter(({ isPrevious }) => !isPrevious)
     : [];
+  // They crowd a heading, so they wait for a rollout, or for the reader or the story to turn to the row.
+  const owners = active.length > 1 || row.isNamed || row.isSelected ? active : [];
   const free = linesBesideRecords(map, row, heading, line, hasAllRecords, owners);
   const words = wordsOf(map, row, hasAllRecords, free.status.width);
   const { lines, status, note } = besideOwners(map, row, owners, { ...words, lines: free });
@@ -259,7 +261,8 @@ function wordsOf(
   const needed = widthOf(failing ?? '', true);
   const isCramped = cells.get(row.id)?.some(({ items }) => items.some(({ caption }) => (caption?.width ?? 0) < needed));
   const isUnsaid = failing !== undefined && isCramped && needed <= room;
-  const isSaidOnce = layout.side === 'plane' && !row.isSelected && assumedImagesIn(contents) !== undefined;
+  const isSaidOnce =
+    (layout.side === 'plane' || row.table) && !row.isSelected && assumedImagesIn(contents) !== undefined;
   const caveat = hasRecords || saysWanted || usual.colour !== SOFT ? undefined : caveatOf(sheet.state, row.shown);
   return {
     status: usual,

@@ -18,6 +18,7 @@ import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { fitting, GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { namesAgentInstead } from './agents.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth, selecting } from './shared.ts';
 
 const ON_PLATE_SOFT = '#c4cdd8';
@@ -130,8 +131,9 @@ export function addPlug({ sheet, contents, drawn }: MapSheet, machine: string, w
 }
 
 /** As many as fit into one line. The scheduler's verdict comes first, unless the node is in trouble. */
-function addNotes({ sheet, contents, layout }: MapDrawing, column: PlacedColumn, verdict: Note | undefined): void {
-  if (layout.notes.height === 0) return;
+function addNotes(map: MapDrawing, column: PlacedColumn, verdict: Note | undefined): void {
+  const { sheet, contents, layout } = map;
+  if (layout.notes.height === 0 || namesAgentInstead(map, column)) return;
   const own = nodeNotesOf(sheet, contents, column, layout.plane !== undefined);
   const isUrgent = ({ colour }: Note): boolean => colour === BAD;
   const all = [...own.filter(isUrgent), ...(verdict ? [verdict] : []), ...own.filter((note) => !isUrgent(note))];
@@ -142,7 +144,10 @@ function addNotes({ sheet, contents, layout }: MapDrawing, column: PlacedColumn,
   const left = room - taken - 2 * GAP;
   const fits = second !== undefined && widthOf(second.words, second.colour !== SOFT) + 26 <= left;
   const width = taken + (fits ? noteWidth(second, left) + 2 * GAP : 0);
-  const at = point(centre(column.area).x - width / 2, centre(layout.notes).y);
+  const at = point(
+    centre(column.area).x - width / 2,
+    centre(layout.notes).y - (layout.plane && layout.notes.y < layout.agents.y ? px(SPACE[1]) : 0),
+  );
   const drawing = [
     first === verdict &&
       first.colour === BRAND &&

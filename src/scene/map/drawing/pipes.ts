@@ -1,10 +1,10 @@
 /** A Service is a pipe through all nodes, with its sign on it and a drop to each ready endpoint. */
 
 import { countEndpoints } from '../../../model/traffic/requests.ts';
-import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, pipeOf, SOFT } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, INK, mix, pipeOf, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { SPACE } from '../../kit/scales.ts';
-import { around, box, line } from '../../kit/sheet/marks.ts';
+import { RADIUS, SPACE } from '../../kit/scales.ts';
+import { around, boundsOf, box, type Drawing, line, shifted } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
 import { px } from '../../kit/sheet/units.ts';
@@ -18,8 +18,8 @@ import { CARD } from '../layout/rules.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { columnForSign, hasTabs } from './row-controls.ts';
-import { arrowhead, FAILING_PIPE, hueIn } from './shapes.ts';
+import { hasTabs, thinSignOf } from './row-controls.ts';
+import { FAILING_PIPE, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
 
@@ -28,7 +28,8 @@ export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 
 
 const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? PIPE - 3 : PIPE);
 /** The radius with which a drop leaves its pipe. */
-const BEND = px(12);
+export const BEND = px(12);
+const HEAD = { width: px(15), height: px(9) };
 
 export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Point[]>): void {
   for (const row of map.layout.rows)
@@ -41,12 +42,12 @@ export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Po
     }
 }
 
-const hasSign = (map: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean =>
-  map.contents.parts.has('services') && (!bar.isThin || columnForSign(map, row) !== undefined);
+export const hasSign = (map: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean =>
+  map.contents.parts.has('services') && (!bar.isThin || thinSignOf(map, row)?.bar === bar);
 
 /** Where a row's heading stands above its pods, a thin pipe begins below its tab. */
 function belowTab(map: MapDrawing, row: PlacedRow, { isThin, y }: PlacedBar): Point[] {
-  const isAbove = map.layout.side === 'none' && isThin && hasTabs(map, row);
+  const isAbove = map.layout.side === 'none' && isThin && !row.table && hasTabs(map, row);
   return isAbove && row.heading ? [point(row.heading.title.x + GAP, y)] : [];
 }
 
@@ -70,6 +71,20 @@ export function dropX({ bars }: PlacedRow, bar: PlacedBar, { area }: Item): numb
 export const hasDrop = (bar: Bar, { pods }: Item): boolean =>
   pods.some(({ key, isFailing }) => bar.ready.has(key) || (isFailing && bar.isMain));
 
+/** Words that stand on a pipe have a ground, behind which it and its beads pass. */
+export function onPipe({ sheet }: MapDrawing, row: PlacedRow, words: Drawing): Drawing {
+  if (!row.isStrung) return words;
+  const area = inset(boundsOf(words), -px(SPACE[2]), -px(1));
+  const isCrossed = sheet.boxes.some(
+    (one) =>
+      row.bars.some(({ id }) => one.id === `pipe/${id}`) &&
+      one.x < right(area) &&
+      right(one) > area.x &&
+      one.y >= area.y,
+  );
+  return [area.width > px(10) && isCrossed && box(area, { radius: px(RADIUS.s), fill: SURFACE }), words];
+}
+
 /** It reaches all its drops and rules, and the places in `passes`. */
 function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readonly Point[], isSigned: boolean): void {
   const { sheet, contents, layout } = map;
@@ -85,7 +100,7 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
     const x = dropX(row, bar, item);
     // Requests reach a drop from the left, unless all of them come from its right.
     const distance = sources.length > 0 ? x - Math.min(...sources) : 0;
-    return Math.sign(distance) * Math.min(BEND, Math.abs(distance), item.area.y - bar.y);
+    return Math.sign(distance) * clamp(item.area.y - bar.y, 0, Math.min(BEND, Math.abs(distance)));
   };
   // A card above the pipe reaches it with a thin line of its own.
   const isReached = bar.strip !== undefined && layout.rules.hasCards && landings.length > 0;
@@ -144,13 +159,16 @@ function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, be
   const isFailing = item.pods.some((pod) => pod.isFailing || (pod.tone === BAD && isOff(sheet.state, pod.node)));
   const hue = isFailing ? BAD : hueIn(row, row.colour);
   const wall = blockingWallOf(map, item);
-  const end = point(x, Math.max(bar.y + width, (wall ?? centre(item.area)).y));
-  const points = [...(bend === 0 ? [] : [point(x - bend, bar.y)]), point(x, bar.y), end];
-  const tip = point(x, item.area.y - px(4));
   const hasArrow = item.area.y - bar.y > px(26) && row.bars.length === 1 && wall === undefined;
+  const tip = point(x, item.area.y - px(1));
+  const end = hasArrow
+    ? shifted(tip, 0, -HEAD.height)
+    : point(x, Math.max(bar.y + width, (wall ?? centre(item.area)).y));
+  const points = [...(bend === 0 ? [] : [point(x - bend, bar.y)]), point(x, bar.y), end];
+  const head = [shifted(end, -HEAD.width / 2), tip, shifted(end, HEAD.width / 2), end];
   const drawing = [
     line(points, { stroke: pipeOf(hue), strokeWidth: width, radius: BEND }),
-    hasArrow && arrowhead(tip, hue),
+    hasArrow && line(head, { fill: pipeOf(hue), stroke: pipeOf(hue), strokeWidth: px(2), radius: 0 }),
   ];
   const whole = rect(x - width / 2, bar.y - width / 2, width, centre(item.area).y - bar.y + width / 2);
   const isListed = item.pods.some(({ key }) => bar.ready.has(key));
@@ -158,18 +176,30 @@ function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, be
   sheet.add(id, drawing, { area: whole, layer: 'card', glides: true, aliases: [`endpoints/${bar.key}`] });
 }
 
-/** The free stretch of a pipe for its sign, and the place in it at which that ends or has its middle. */
-function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect; x: number; align: number } {
+interface SignRoom {
+  /** A free stretch of the pipe, or the line above it. */
+  readonly room: Rect;
+  /** Where the sign's middle is, as far as the room allows. */
+  readonly x: number;
+  readonly isAbove?: boolean;
+}
+
+function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): SignRoom {
   const { layout } = map;
   const [first, second] = layout.columns;
   const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
-  if (first === undefined) return { room: strip, x: centre(strip).x, align: 0.5 };
-  const free = bar.isThin ? columnForSign(map, row)?.area : undefined;
-  if (free) return { room: rect(free.x + GAP, row.cells.y, free.width - 2 * GAP, 30), x: centre(free).x, align: 0.5 };
+  if (first === undefined) return { room: strip, x: centre(strip).x };
+  const free = bar.isThin ? thinSignOf(map, row)?.column : undefined;
+  if (free) {
+    const room = rect(free.area.x + GAP, row.isStrung ? strip.y : row.cells.y, free.area.width - 2 * GAP, 30);
+    const isEntered = row.isStrung && map.contents.way?.services[0] === bar.key;
+    const landing = isEntered ? layout.top.landings.find(({ column }) => column === free) : undefined;
+    return { room, x: landing?.x ?? centre(room).x };
+  }
   if (!hasRuleDots(map, bar)) {
     const alone = first.isPool ? (layout.top.landings[0] as Landing).x : right(first.area) - 90;
     const x = second ? (right(first.area) + second.area.x) / 2 : alone;
-    return { room: strip, x, align: 0.5 };
+    return { room: strip, x };
   }
   // It lies across the gap between two nodes as far as their rules allow, because it belongs to neither.
   const isClear = bar.strip !== undefined && layout.rules.hasCards;
@@ -178,7 +208,13 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect
   const start = mayBeCard ? first.area.x + CARD.margin + layout.rules.cardWidth + 6 : first.ruleX + reach;
   const next = second && (mayBeCard ? second.area.x + CARD.margin - 4 : second.ruleX - reach);
   const room = { ...strip, x: start, width: (next ?? right(strip)) - start };
-  return { room, x: second ? (right(first.area) + second.area.x) / 2 : right(room), align: 0.5 };
+  const x = second ? (right(first.area) + second.area.x) / 2 : right(room);
+  // Between two cards, it would hide all that is left of the pipe.
+  const y = room.y - room.height + PIPE / 2;
+  const isAbove = mayBeCard && layout.rows.length === 1 && row.bars.length === 1 && y >= layout.grid.y;
+  return isAbove
+    ? { room: { ...room, y, height: room.height - PIPE / 2, width: right(first.area) - start }, x, isAbove }
+    : { room, x };
 }
 
 type SignForm = readonly [before: string, name: string, after?: string];
@@ -198,7 +234,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const address = contents.parts.has('rules') && isAskedAbout ? service.spec.clusterIP : undefined;
   const kind = service.spec.clusterIP === 'None' ? SHARED.lists.headless : undefined;
   const detail = trouble ?? (service.spec.externalName && `→ ${service.spec.externalName}`) ?? kind ?? address;
-  const { room, x, align } = signRoom(map, row, bar);
+  const { room, x, isAbove } = signRoom(map, row, bar);
   const wanted = hasCauses ? mismatchOf(state, bar, row)?.wanted : undefined;
   const ofSelector: SignForm[] = wanted
     ? [
@@ -217,7 +253,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
     widthOf(before) + widthOf(own, true) + (after ? widthOf(after) + GAP : 0) + 26;
   const form = forms.find((one) => widthIn(one) <= room.width) ?? (['', name] as const);
   const width = Math.min(room.width, widthIn(form));
-  const area = { ...room, x: clamp(x - align * width, room.x, right(room) - width), width };
+  const area = { ...room, x: clamp(x - width / 2, room.x, right(room) - width), width };
   const isNamed = layout.side !== 'plane' && contents.roles.concerns(key);
   const { y } = centre(area);
   const ink = trouble ? BAD : INK;
@@ -227,12 +263,13 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const style = { size: SMALL, align: 'start', colour: ink, isName: true } as const;
   const drawing = [
     isNamed && box(inset(area, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }),
-    box(area, {
-      radius: 15,
-      ...(trouble
-        ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: px(1.5) }
-        : { fill: mix(hueIn(row, row.colour), 22), stroke: pipeOf(hueIn(row, row.colour)), strokeWidth: px(1.5) }),
-    }),
+    (!isAbove || trouble !== undefined) &&
+      box(area, {
+        radius: 15,
+        ...(trouble
+          ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: px(1.5) }
+          : { fill: mix(hueIn(row, row.colour), 22), stroke: pipeOf(hueIn(row, row.colour)), strokeWidth: px(1.5) }),
+      }),
     text(point(start, y), before.trim(), { ...style, width, colour: quiet }),
     text(point(start + widthOf(before), y), own, {
       ...style,

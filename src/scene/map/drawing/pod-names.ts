@@ -5,9 +5,11 @@ import { type Point, point } from '../../kit/geometry.ts';
 import type { Drawing } from '../../kit/sheet/marks.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import { type TextOptions, text } from '../../kit/sheet/type.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { titleOf } from '../contents/notes.ts';
 import { namesOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { PlacedRow } from '../layout/rows.ts';
+import { FEW_ROWS } from '../layout/table.ts';
 import { widthOf } from '../measures.ts';
 import type { MapDrawing } from './shared.ts';
 
@@ -47,7 +49,8 @@ export function nameOf(
   const slack = ({ before, own, after }: PodName): number =>
     after ? beyond(false) : before && own === end ? beyond(true) : 0;
   return (
-    forms.find((one) => widthOfName(one) + slack(one) <= width) ?? (width > LEAST_FOR_CUT ? forms.at(-1) : undefined)
+    forms.find((one) => widthOfName(one) + slack(one) <= width) ??
+    (width > LEAST_FOR_CUT || row.isStrung ? forms.at(-1) : undefined)
   );
 }
 
@@ -65,6 +68,9 @@ function formsOf({ sheet, contents }: MapDrawing, row: PlacedRow, pod: ShownPod,
   const alone = [{ before: 'Pod', own }, { own }];
   // Among several rows, the workload's name says more than the word "Pod".
   const isAmongOthers = contents.plannedRows > 1 && own !== short && row.type === 'owner';
+  const isInList = roomAround(sheet.focus).isSteady && contents.plannedRows > FEW_ROWS;
+  if (isInList && !isAmongOthers) return [{ own }];
+  if (isInList && !row.isSelected && !row.isNamed) return [{ own: workload }];
   return isAmongOthers
     ? [
         { own: workload, after: own },

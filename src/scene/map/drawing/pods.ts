@@ -32,8 +32,8 @@ import { type MapDrawing, type MapSheet, noteText, type PodPlace, selecting } fr
 import { addWall, blockingWallOf } from './walls.ts';
 
 const DISK = 36;
-/** A smaller tile has no room for a badge, and one that is smaller still has none for its icon. */
-const LEAST = { badge: 28, icon: 22 };
+/** The least size of a tile that has room for each of these. */
+const LEAST = { restarts: 32, badge: 28, icon: 22 };
 
 const volumesOf = (sheet: Sheet, { parts }: Contents, row: PlacedRow): LocalVolume[] =>
   parts.has('storage') ? row.related.flatMap(({ key }) => localVolumeOf(sheet.state, key) ?? []) : [];
@@ -76,7 +76,7 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
     isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
     !isCount &&
-      area.width >= LEAST.badge &&
+      area.width >= LEAST.restarts &&
       showsRestarts(map) &&
       restartCount(area, restartsOf(sheet.state, pod), true),
     // A pod that requests do not reach is not at fault.
@@ -106,7 +106,7 @@ function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: b
   const size = area.width;
   if (size < LEAST.icon) return tileBody(at, size, look.state, look.colour);
   const word = fitsOnTile(tag, size) ? tag : undefined;
-  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 80, keepsHue: tag !== undefined }) as Drawing[];
+  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 80 }) as Drawing[];
   // The ring of a wait takes the place of the tile's own badge.
   return isWaiting || size < LEAST.badge ? marks.slice(0, 2) : marks;
 }

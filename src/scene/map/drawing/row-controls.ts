@@ -12,7 +12,7 @@ import { serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf } from '../contents/pod-looks.ts';
 import type { PlacedColumn } from '../layout/index.ts';
-import { MOST_ROOMY, type PlacedRow } from '../layout/rows.ts';
+import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import { TARGET } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
@@ -20,24 +20,37 @@ import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shar
 
 const TAB = TARGET + 3;
 
-const LEAST_FOR_SIGN = 190;
+const LEAST_FOR_SIGN = { lesson: 190, strung: 150 };
 
-/** On a phone, a lesson's Service that has no line of its own puts its sign on a node that has none of the row's pods. */
-export function columnForSign({ sheet, layout, cells }: MapDrawing, row: PlacedRow): PlacedColumn | undefined {
-  const isRoomy = layout.side === 'none' && layout.rows.length <= MOST_ROOMY && row.bars.length === 1;
-  if (!isRoomy || !roomAround(sheet.focus).isShared) return undefined;
+/**
+ * A Service that has no line of its own puts its sign on a node that has none of the row's pods. Among many rows, or of
+ * several Services, only that of the users does.
+ */
+export function thinSignOf(map: MapDrawing, row: PlacedRow): { bar: PlacedBar; column: PlacedColumn } | undefined {
+  const { sheet, contents, layout, cells } = map;
+  if (!row.isStrung && !(layout.side === 'none' && roomAround(sheet.focus).isShared)) return undefined;
+  const entered = row.isStrung ? row.bars.find(({ key }) => contents.way?.services[0] === key) : undefined;
+  const bar = entered ?? (layout.rows.length <= MOST_ROOMY && row.bars.length === 1 ? row.bars[0] : undefined);
   const taken = (cells.get(row.id) ?? []).filter(({ items }) => items.length > 0).map(({ column }) => column);
-  if (taken.length === 0) return undefined;
-  return layout.columns.find((column) => !taken.includes(column) && column.area.width >= LEAST_FOR_SIGN);
+  if (!bar?.isThin || taken.length === 0) return undefined;
+  const least = LEAST_FOR_SIGN[row.isStrung ? 'strung' : 'lesson'];
+  const landing = entered && layout.top.landings[0]?.column;
+  const column = [...layout.columns.filter((one) => one === landing), ...layout.columns].find(
+    (one) => !taken.includes(one) && one.area.width >= least,
+  );
+  return column && { bar, column };
 }
 
 /** Otherwise such a Service is a tab before its row's name. */
-export const hasTabs = (map: MapDrawing, row: PlacedRow): boolean =>
-  map.contents.parts.has('services') && row.bars.some(({ isThin }) => isThin) && !columnForSign(map, row);
+const tabsOf = (map: MapDrawing, row: PlacedRow): PlacedBar[] =>
+  map.contents.parts.has('services') ? row.bars.filter((bar) => bar.isThin && bar !== thinSignOf(map, row)?.bar) : [];
+
+export const hasTabs = (map: MapDrawing, row: PlacedRow): boolean => tabsOf(map, row).length > 0;
 
 /** A thin row's colour, which stands for its Service if it has one. Returns its width. */
-export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Rect): number {
-  const bars = contents.parts.has('services') ? row.bars.filter(({ isThin }) => isThin) : [];
+export function addTab(map: MapDrawing, row: PlacedRow, line: Rect): number {
+  const { sheet, contents } = map;
+  const bars = tabsOf(map, row);
   const fill = hueIn(row, row.colour);
   const { y } = centre(line);
   if (bars.length === 0)

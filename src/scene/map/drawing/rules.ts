@@ -26,10 +26,10 @@ import { fitting, PIPE, TARGET, widthOf } from '../measures.ts';
 import { TEXT } from '../text.ts';
 import { agentMode } from './agents.ts';
 import { thingsIn } from './free-room.ts';
-import { hasCard, hasRuleDots, ruleReach } from './pipes.ts';
+import { BEND, hasCard, hasRuleDots, ruleReach } from './pipes.ts';
 import { ruleLabel, ruleLine, ruleLineWidth, rulePaint, targetsShape, worstOf } from './rule-shapes.ts';
 import { hueIn } from './shapes.ts';
-import { isSelected, type MapDrawing } from './shared.ts';
+import { areVersionsFirst, isSelected, type MapDrawing } from './shared.ts';
 
 const PILL = px(20);
 const JUNCTION = px(14);
@@ -66,7 +66,8 @@ export function addRules(map: MapDrawing): void {
       for (const one of all) {
         const hasNews = one.rule.staleSince !== undefined || (isInFocus && hasJustChanged(sheet, one.rule.node));
         const isWanted = one === first || (first !== undefined && layout.rules.hasCards && isEntered(map, one));
-        const opened = isWanted || hasNews ? opening(map, one, isWanted) : undefined;
+        const isHeld = areVersionsFirst(map, row) && one.rule.staleSince === undefined;
+        const opened = !isHeld && (isWanted || hasNews) ? opening(map, one, isWanted) : undefined;
         addRule(map, one, opened);
         if (opened) addLines(map, one, opened, one === first && isInFocus);
       }
@@ -93,12 +94,12 @@ function firstToOpen(map: MapDrawing, all: readonly Placed[]): Placed | undefine
 }
 
 /** The card while it is closed. */
-function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area }: PlacedColumn): Rect {
+function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area, ruleX }: PlacedColumn): Rect {
   const { cardWidth, hasCards } = layout.rules;
   const { grid } = layout;
   // In a narrow node, it reaches into the strips of the neighbours.
   const x = hasCards
-    ? area.x + CARD.margin
+    ? Math.max(area.x + CARD.margin, strip ? ruleX - cardWidth / 2 : 0)
     : clamp(centre(area).x - cardWidth / 2, grid.x + 4, right(grid) - cardWidth - 4);
   return rect(x, strip?.y ?? y - CARD.head / 2, cardWidth, CARD.head);
 }
@@ -110,7 +111,8 @@ function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isWanted: boo
   if (column === map.layout.annex) return undefined;
   if (bar.strip) {
     const width = hasCards ? column.area.width - 2 * CARD.margin : closed.width;
-    return hasCards || isWanted ? { ...closed, width, height: bar.strip.height } : undefined;
+    const x = hasCards ? column.area.x + CARD.margin : closed.x;
+    return hasCards || isWanted ? { ...closed, x, width, height: bar.strip.height } : undefined;
   }
   if (form !== 'beside' || row.bars.some(({ y }) => y > bar.y)) return undefined;
   const below = rect(closed.x, bottom(closed), closed.width + 4, bottom(row.cells) - bottom(closed));
@@ -138,7 +140,8 @@ function opening(map: MapDrawing, placed: Placed, isWanted: boolean): Opened | u
     const width = Math.max(map.layout.rules.cardWidth, needed + 2 * CARD.padding);
     const height = cardHeight(Math.ceil(lines.length / across) + Number(hasAgeLine));
     const y = Math.min(cardOf(map, bar, placed.column).y, bottom(room) - height);
-    return { title, lines, across, hasAgeLine, area: { x: room.x, y, width, height } };
+    const x = clamp(placed.column.ruleX - width / 2, room.x, Math.max(room.x, right(room) - width));
+    return { title, lines, across, hasAgeLine, area: { x, y, width, height } };
   };
   const wide = count > down ? spelled(2) : undefined;
   const { area, ...rest } = wide && wide.area.width <= room.width ? wide : spelled(1);
@@ -181,10 +184,18 @@ function addRule(map: MapDrawing, placed: Placed, opened: Opened | undefined): v
   if (bar.strip && (isCard || opened)) {
     const pipe = sheet.boxes.find((one) => one.id === `pipe/${bar.id}`);
     const x = pipe ? clamp(column.ruleX, pipe.x + PIPE / 2, right(pipe) - PIPE / 2) : column.ruleX;
+    const isAboveDrop = sheet.boxes.some(
+      (one) =>
+        /^(drop|stray)\//.test(one.id) &&
+        one.y <= bar.y &&
+        bar.y < bottom(one) &&
+        Math.abs(centre(one).x - column.ruleX) < 1,
+    );
     const stem = [
       point(column.ruleX, centre(area).y),
       point(column.ruleX, bar.y),
-      ...(x === column.ruleX ? [] : [point(x, bar.y)]),
+      // Where the pipe bends down to a pod just below, the stem runs on into that drop.
+      ...(x === column.ruleX ? [] : [isAboveDrop ? point(column.ruleX, bar.y + BEND) : point(x, bar.y)]),
     ];
     sheet.lines(
       `stem/${id}`,

@@ -3,14 +3,17 @@
 import type { Selection } from '../../../model/state/selection.ts';
 import { BAD, BRAND, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
+import type { Colour } from '../../kit/scene.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { type TextOptions, text } from '../../kit/sheet/type.ts';
+import { roomAround } from '../../kit/staging.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
+import { formsOfReason } from '../contents/reasons.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { Layout, PlacedColumn } from '../layout/index.ts';
-import type { PlacedRow } from '../layout/rows.ts';
+import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import { fitting, GAP, widthOf } from '../measures.ts';
 import { ring } from './shapes.ts';
 
@@ -47,6 +50,16 @@ export const selecting = (key: string): Selection => ({ type: 'object', key });
 export const isSelected = ({ focus: { selection } }: Sheet, key: string): boolean =>
   selection?.type === 'object' && selection.key === key;
 
+/** Where rules open beside a lone row's pods, a rollout needs their room. They and the addresses wait until somebody asks. */
+export function areVersionsFirst({ sheet, contents, layout }: MapDrawing, { apps, bars }: PlacedRow): boolean {
+  const isRolling = layout.rows.length === 1 && apps.some(({ revisions }) => revisions.length > 1);
+  if (layout.rules.form !== 'beside' || !isRolling) return false;
+  const isAskedAbout = ({ key }: PlacedBar): boolean => isSelected(sheet, key) || contents.roles.concerns(key);
+  const isOfNode = (node: string): boolean =>
+    isSelected(sheet, `Node//${node}`) || contents.roles.agentActs(`kube-proxy@${node}`, sheet.focus);
+  return roomAround(sheet.focus).isSteady === true && !bars.some(isAskedAbout) && !contents.nodes.some(isOfNode);
+}
+
 const RECOGNIZABLE = { words: 190, word: 100 };
 const RING = 26;
 
@@ -59,7 +72,7 @@ export function noteText(
 ): Drawing {
   const isBold = colour !== SOFT;
   const indent = share === undefined ? 0 : RING;
-  const shown = fitting(width - indent, [words, short, shortest], isBold);
+  const shown = fitting(width - indent, [words, short, ...abridged(shortest, colour)], isBold);
   const own = Math.min(width - indent, widthOf(shown, isBold));
   // Only trouble is worth saying in part, and only while enough of it is left to recognize it.
   const least = shown.includes(' ') ? RECOGNIZABLE.words : RECOGNIZABLE.word;
@@ -71,11 +84,16 @@ export function noteText(
   ];
 }
 
+const abridged = (words: string, colour: Colour): string[] => (colour === BAD ? formsOfReason(words) : [words]);
+
 /** The width that `noteText` takes. */
 export function noteWidth({ words, short = words, shortest = short, colour, share }: Note, most: number): number {
   const indent = share === undefined ? 0 : RING;
   const isBold = colour !== SOFT;
-  return Math.min(most, indent + widthOf(fitting(most - indent, [words, short, shortest], isBold), isBold));
+  return Math.min(
+    most,
+    indent + widthOf(fitting(most - indent, [words, short, ...abridged(shortest, colour)], isBold), isBold),
+  );
 }
 
 export const leftOf = (line: Rect): Point => point(line.x, centre(line).y);

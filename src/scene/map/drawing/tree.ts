@@ -12,6 +12,7 @@ import { summaryOf } from '../../kit/summaries.ts';
 import { shortNodeName } from '../contents/node-names.ts';
 import type { Owner } from '../contents/owners.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
+import { formsOfReason } from '../contents/reasons.ts';
 import { podCounts, podStatusOf } from '../contents/records.ts';
 import { type Branch, hasOwnLine, isCalm } from '../contents/tree.ts';
 import type { PlacedRow } from '../layout/rows.ts';
@@ -134,7 +135,7 @@ const nameOf = ({ key }: ShownPod): string => shortPodName(key).replace('…', '
 /** What a pod says at the right, from the longest to the shortest. One that is ready has only its tick. */
 function wordingsOf(pod: ShownPod): string[] {
   if (pod.eviction) return [pod.eviction.words, pod.eviction.short];
-  return isCalm(pod) && pod.tile.state !== 'done' ? [''] : [podStatusOf(pod).word];
+  return isCalm(pod) && pod.tile.state !== 'done' ? [''] : formsOfReason(podStatusOf(pod).word);
 }
 
 /** All lines name their nodes alike: whole, or else short. A line whose state needs the room leaves its node out. */
@@ -145,7 +146,7 @@ function hostNames({ sheet }: MapDrawing, pods: readonly ShownPod[], width: numb
     sheet.choice('names') === undefined && pods.every((pod) => fits(pod, pod.node ?? '', wordingsOf(pod)[0]));
   return (pod) => {
     const host = pod.node && (areWhole ? pod.node : shortNodeName(sheet.state, pod.node));
-    return host && fits(pod, host, wordingsOf(pod).at(-1)) ? TEXT.pod.on(host) : '';
+    return host && fits(pod, host, wordingsOf(pod).at(pod.eviction ? -1 : 0)) ? TEXT.pod.on(host) : '';
   };
 }
 

@@ -14,7 +14,7 @@ import { SMALL, text } from '../../kit/sheet/type.ts';
 import { hasRules } from '../contents/bars.ts';
 import { causeOf } from '../contents/failures.ts';
 import type { Note } from '../contents/notes.ts';
-import { PEOPLE_WIDTH } from '../layout/top.ts';
+import { PEOPLE_WIDTH, peopleTop } from '../layout/top.ts';
 import { LINE, RECORD, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addUsersConnector, canConnect, USERS } from './connectors.ts';
@@ -69,13 +69,13 @@ export function addUsers(map: MapDrawing): void {
   const lines = room - extra;
   const hasControl = control !== undefined && lines > 1 && (isNeeded || (notes.length < lines && !assumption));
   const shown = notes.slice(0, lines - Number(hasControl));
-  const top = y + 13 + (lines + extra > 2 && shown.length + extra + Number(hasControl) < 3 ? 8 : 0);
+  const top = y + 13 + (lines + extra > 2 && shown.length + extra + Number(hasControl) < 3 ? LINE / 2 : 0);
   const words =
     hasFigures || front === undefined
       ? shown.map((note, i) => noteText(point(x, top + (i > 0 ? i + extra : 0) * LINE), note, width))
       : verdict(point(x, y + 26), front, { width, size: SMALL + 2, align: 'start' });
   const people = customers(
-    point(area.x + (PEOPLE_WIDTH * scale) / 2, area.y + 31 * scale + 1),
+    point(area.x + (PEOPLE_WIDTH * scale) / 2, area.y + peopleTop(area.height, scale) + 31 * scale + 1),
     front?.pleased ?? 100,
     0.94 * scale,
   );

@@ -136,7 +136,9 @@ function addWriting(map: MapDrawing, column: PlacedColumn): void {
   const isFree = (x: number): boolean =>
     x < Math.min(right(proxy), right(rule)) - px(3) &&
     thingsIn(sheet, rect(x - 6, tipY, 12, proxy.y - tipY - 1)).every(isSign);
-  const x = [rule.x + px(54), Math.max(proxy.x, rule.x) + px(6)].filter((one) => one > proxy.x).find(isFree);
+  const x = [rule.x + px(54), rule.x + px(14), Math.max(proxy.x, rule.x) + px(6)]
+    .filter((one) => one > proxy.x)
+    .find(isFree);
   const edge = column.area.x + 3;
   const { y } = centre(proxy);
   const level = rule.y + Math.min(rule.height, CARD.head) / 2;

@@ -134,8 +134,8 @@ function stacked(agent: Agent, whole: Rect, form: Form): PlacedAgent {
 }
 
 function withCaptions(row: readonly PlacedAgent[], node: Rect): PlacedAgent[] {
-  const end = right(node) - 2;
-  let start = node.x + 2;
+  const end = right(node) - px(SPACE[1]);
+  let start = node.x + px(SPACE[1]);
   return row.map((one) => {
     const half = nameWidth(one.name) / 2;
     if (!one.isSubject || start + 2 * half > end) return one;

@@ -9,6 +9,7 @@ import { roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import type { Layout, PlacedColumn } from './index.ts';
 import { type CellRoom, type PodRoom, podRoomIn } from './pod-room.ts';
 import type { PlacedRow } from './rows.ts';
@@ -32,10 +33,11 @@ export interface Cell {
 
 type Group = Item['pods'];
 
-const SIZES = { largest: 146, large: 116, sparse: 58, least: 44, small: 30, thin: 34, dot: 16 };
+const SIZES = { largest: 146, large: 116, sparse: 58, named: 50, least: 44, small: 30, thin: 34, dot: 16 };
 const MOST_DOTS = 24;
 /** A name beside a tile needs this much. */
 const CAPTION = 104;
+const WORKLOAD_NAME = 72;
 const WIDEST_PITCH = 150;
 const NAMED_PITCH = px(72);
 const ROOMY = 214;
@@ -66,8 +68,10 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
     const id = `${row.id}/${column.id}`;
     const inCounts = (): Cell => ({ column, ...counted(id, own.flat(), row, room) });
     if (size === undefined || !open.includes(column)) return inCounts();
-    const usually = { column, ...tiled(id, own, row, room, size, { ruleX, indent: room === whole ? indent : 0 }) };
-    if (!roomAround(sheet.focus).isSteady) return usually;
+    // Later pods take the room below a lone row's card, so that the first stays beside it.
+    const ordered = besideCard && room === whole && layout.rows.length === 1 ? own.toReversed() : own;
+    const usually = { column, ...tiled(id, ordered, row, room, size, { ruleX, indent: room === whole ? indent : 0 }) };
+    if (!isUncomposed(sheet.focus)) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
     const hasNames = row.isThin || usually.items.every(({ caption }) => caption);
@@ -89,7 +93,7 @@ function packedLeft(cell: Cell, room: Rect): Cell {
   const [first] = items;
   if (first === undefined || items.some(({ area }) => area.y !== first.area.y)) return cell;
   const pitch = first.area.width + 6;
-  const x = room.x + items.length * pitch + 2;
+  const x = room.x + items.length * pitch + 6;
   const words = { ...(first.caption && !summary ? first.caption : first.area), x, width: right(room) - x };
   const packed = items.map(
     (item, i): Item => ({
@@ -125,7 +129,7 @@ interface Crowding {
 
 /** Undefined if the pods have to be counted. */
 function sizeIn(
-  { state }: Sheet,
+  { state, isNarrow }: Sheet,
   row: PlacedRow,
   { whole: room, besideCard }: PodRoom,
   { usual, fullest, nodes }: Crowding,
@@ -141,8 +145,11 @@ function sizeIn(
     ? Math.min(clamp(0.62 * room.height, SIZES.thin, SIZES.least), height)
     : clamp(0.54 * room.height, Math.min(least, height), SIZES.large) +
       clamp(0.15 * (room.height - ROOMY), 0, SIZES.largest - SIZES.large);
+  // On a phone, pods leave two lines for a name and a state, if they stay large enough.
+  const aboveWords = height - TWO_LINES - 2;
+  const byWords = isNarrow && row.table && aboveWords >= SIZES.named ? aboveWords : Infinity;
   const byWidth = (width + GAP) / usual - GAP;
-  const own = Math.floor(Math.min(byHeight, Math.max(byWidth, SIZES.least)));
+  const own = Math.floor(Math.min(byHeight, byWords, Math.max(byWidth, SIZES.least)));
   const fits = (size: number): boolean => perLine(room, size) * Math.floor((height + 4) / (size + 4)) >= count;
   const sizes = [own, Math.min(own, SIZES.least), Math.min(own, SIZES.small), SIZES.dot];
   return count > MOST_DOTS ? undefined : sizes.find(fits);
@@ -166,7 +173,11 @@ function tiled(
   const across = Math.min(groups.length, perLine(room, size));
   const lines = Math.ceil(groups.length / across);
   const spare = Math.max(0, room.height - dropOf(row) - lines * (size + 4) - TWO_LINES - 2 * GAP);
-  const top = room.y + (row.isThin ? Math.max(dropOf(row), (room.height - size) / 2) : dropOf(row) + 0.45 * spare);
+  const top =
+    room.y +
+    (row.isThin
+      ? Math.max(row.isStrung ? 0 : dropOf(row), (room.height - lines * (size + 4) + 4) / 2)
+      : dropOf(row) + 0.45 * spare);
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
   // They leave room for the ring around a pod, if they can.
@@ -187,8 +198,10 @@ function tiled(
   // Two lines rise towards the pipe before they touch what stands below the row.
   const highest = Math.max(room.y, room.y + room.height - height - GAP);
   const besideY = row.isThin ? top : Math.min(top + (size - height) / 2, highest);
-  const beside = rect(start + size + 10, besideY, right(room) - start - size - 10, height);
-  const areNamesBeside = linesBelow < 2 && beside.width >= CAPTION;
+  // On a pipe, words have a ground.
+  const apart = row.isStrung ? 13 : 10;
+  const beside = rect(start + size + apart, besideY, right(room) - start - size - apart, height);
+  const areNamesBeside = linesBelow < 2 && beside.width >= (row.isStrung ? WORKLOAD_NAME : CAPTION);
   if (other === undefined && areNamesBeside) return { items: [itemAt(only, start, top, beside)] };
   const pitch =
     size < SIZES.least || linesBelow === 0 || lines > 1
@@ -204,7 +217,7 @@ function tiled(
     const caption = hasCaptions ? below(x + (size - captionWidth) / 2, captionWidth) : undefined;
     return itemAt(pods, x, top + Math.floor(i / across) * (size + 4), caption);
   });
-  const after = left + (across - 1) * pitch + size + 10;
+  const after = left + (across - 1) * pitch + size + apart;
   return { items, summary: linesBelow > 0 ? below(room.x, room.width) : rect(after, top, right(room) - after, size) };
 }
 

@@ -6,23 +6,24 @@
 
 import { groupBy } from '../../../model/lists.ts';
 import { FAINT } from '../../kit/colours.ts';
-import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { roomAround } from '../../kit/staging.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
-import { endOf, GAP, LINE, METERS, PLATE, type Placed, RECORD_PITCH } from '../measures.ts';
+import { endOf, GAP, LINE, METERS, PLATE, type Placed, RECORD_PITCH, TABLE_LINE } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentName, agentsLayoutOf } from './agents.ts';
-import { headOf, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
-import { heightBelow, planeBelow, recordsHeightBelow } from './plane-below.ts';
+import { headOf, PAD, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
+import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
 import { CARD, cardHeight, presentsRules, type RulesLayout, rulesLayoutOf } from './rules.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
-import { withoutRecords, withTableBelow, withTables } from './table.ts';
+import { withTables } from './table.ts';
+import { linesBelow, withoutRecords, withTablesBelow } from './table-below.ts';
 import { type Top, topHeightOf, topOf } from './top.ts';
 
 export interface Layout {
@@ -35,6 +36,8 @@ export interface Layout {
   readonly annex?: PlacedColumn;
   readonly hasRuleDots: boolean;
   readonly rules: RulesLayout;
+  /** The rules stand in the middle of their nodes, straight above the pods. */
+  readonly isOnAxis: boolean;
   readonly rows: readonly PlacedRow[];
   /** The part of the nodes that is for the rows. */
   readonly grid: Rect;
@@ -137,32 +140,39 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     contents.annotations ||
     (parts.has('status') && nodes.some(isUnwell));
   const makesRoomForRules = contents.plannedRows === 1 && presentsRules(sheet.focus);
-  const notesHeight = plateHeight > 0 && hasNotes && !makesRoomForRules ? LINE + 6 : 0;
+  // On a phone, they share the line below the agents with those agents' names.
+  const sharesNotes = isSteady === true && isBelow && agents.form === 'icons' && agentNames.length > 0;
+  const notesHeight = plateHeight > 0 && hasNotes && !makesRoomForRules && !sharesNotes ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
-  const shelf = placeShelf(sheet, contents, shelfRoom, fit, isBeside && isLow);
+  const ownShelf = placeShelf(sheet, contents, shelfRoom, fit, isBeside && isLow);
   const nodesFoot = tiles.height + notesHeight + metersHeight + agents.height + 4;
   const footAt = (low: boolean): number =>
     Math.max(
       nodesFoot,
-      side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(sheet, plane, low) : -plateHeight),
+      side.kind === 'none'
+        ? 0
+        : ownShelf.height + (isBeside && plane ? roomBelowRows(sheet, plane, low) : -plateHeight),
     );
   // The list of a story's steps takes its room from the pods, and leaves the control plane its name.
   const isLowForList = sheet.focus.chain?.isOpened === true && !isSteady && (fit.fullHeight ?? 0) >= LOW_SHEET;
   const lacksPlates = isTight && !(isLowForList && contents.plannedRows === 1);
-  const recordsHeight = isBelow ? recordsHeightBelow(sheet, contents) : 0;
+  const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
+  const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
+  const leastTop = Math.max(topHeightOf(sheet, contents, { isLow, spare: 0, isSnug: true }).height, head.top) + GAP;
+  const machinery = isBelow ? leastTop + nodesFoot + plateHeight + heightBelow(plane, lacksPlates, GAP) : 0;
+  const lines = isBelow ? linesBelow(sheet, contents, height - machinery - RECORD_PITCH - lastMargin) : 0;
+  const shelf = lines > 0 ? placeShelf(sheet, contents, inset(span, PAD, 0), fit, false) : ownShelf;
+  const recordsHeight = lines > 0 ? lines * TABLE_LINE + GAP + shelf.height : 0;
+  const isShelfBelow = side.kind === 'none' && lines === 0;
   const planeHeight = plane && !isBeside ? heightBelow(plane, lacksPlates, recordsHeight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
-  const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
-  const below =
-    planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + lastMargin;
+  const below = planeHeight + (isShelfBelow ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + lastMargin;
 
   const aboveFoot = height - below - plateHeight - footAt(isLow);
-  const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
-  const leastTop = Math.max(topHeightOf(sheet, contents, { isLow, spare: 0, isSnug: true }).height, head.top) + GAP;
   const beyond = { above: Math.max(0, head.recordsTop - leastTop), below: isBeside ? footAt(isLow) - nodesFoot : 0 };
-  const headings = side.kind === 'none' && parts.has('workloads') ? contents.plannedRows * RECORD_PITCH : 0;
+  const headings = isShelfBelow && parts.has('workloads') ? contents.plannedRows * RECORD_PITCH : 0;
   const forRules = aboveFoot - leastTop - headings + (contents.plannedRows === 1 ? beyond.below : 0);
   const rules = rulesLayoutOf(sheet, contents, { width: nodeWidth, height: forRules, isSnug: fit.isSnug, hasRuleDots });
   const rowsRoom = { side, span, fit, rules, beyond };
@@ -183,7 +193,10 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const plateY = rowsEnd + foot;
 
   const isCentred = rules.hasCards && rules.form !== 'dots' && contents.plannedRows === 1;
+  const isOnAxis =
+    hasRuleDots && contents.calls.length === 0 && (rules.hasCards ? isCentred && rules.form === 'above' : lines > 0);
   const ruleXIn = ({ width }: Rect): number => {
+    if (isOnAxis && width >= nodeWidth) return width / 2;
     if (isCentred && width >= nodeWidth) return CARD.margin + rules.cardWidth / 2;
     return RULE_X[isCrowded ? 'crowded' : width >= COLUMN.wide ? 'wide' : 'narrow'];
   };
@@ -222,20 +235,23 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     annex,
     hasRuleDots,
     rules,
+    isOnAxis,
     rows: isBeside
       ? withTables(sheet, contents, rows, { ...side.inner, y: top, height: shelfY - top })
       : placedPlane?.records
-        ? withTableBelow(sheet, contents, rows, placedPlane.records)
+        ? withTablesBelow(sheet, contents, rows, { ...placedPlane.records, height: lines * TABLE_LINE })
         : rows,
     grid: { ...span, y: trayTop, height: rowsEnd - trayTop },
     top: topOf(sheet, contents, topRoom, { ...topHeight, isLow, columns: placed, annex, hasRuleDots }),
     tiles: { ...tiles, y: capacity.y - notesHeight - tiles.height },
-    notes: { ...span, y: capacity.y - notesHeight, height: notesHeight },
+    notes: sharesNotes
+      ? { ...span, y: placedAgents.y + agents.height - LINE - 2, height: LINE }
+      : { ...span, y: capacity.y - notesHeight, height: notesHeight },
     capacity,
     agents: placedAgents,
     plane: placedPlane,
     shelf: { ...shelf, y: shelfY },
-    footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + plateHeight) + GAP),
+    footnotes: notesAt((isShelfBelow ? shelfY + shelf.height : bottom(planeRoom)) + GAP),
     footer: rect(margin, plateY + plateHeight + below - lastMargin - footerHeight, end - margin, footerHeight),
     height: plateY + plateHeight + below,
   };
@@ -336,6 +352,7 @@ function entryBesideNodes(
 
 /** In the API server it stands above the nodes' records, in a gutter at the foot, and otherwise below everything. */
 function shelfTop({ kind }: Side, plane: PlaneLayout | undefined, end: number, height: number): number {
+  if (plane?.records) return bottom(plane.apiserver.area) - height;
   if (kind === 'none') return end + GAP;
   return (plane?.nodes?.y ?? end) - height;
 }

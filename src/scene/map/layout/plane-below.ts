@@ -2,11 +2,9 @@
 
 import { bottom, centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { px } from '../../kit/sheet/units.ts';
 import { roomAround } from '../../kit/staging.ts';
-import type { Contents } from '../contents/index.ts';
 import type { Member, Plane } from '../contents/plane.ts';
-import { GAP, PLATE, TABLE_LINE } from '../measures.ts';
+import { GAP, PLATE } from '../measures.ts';
 import { inLine, type PlacedMember, stripOf } from './members.ts';
 import { PAD, type PlaneLayout } from './plane.ts';
 
@@ -40,21 +38,7 @@ function linesHeight(plane: Plane): number {
   return further === 0 && inFirstLine(plane).length === 0 ? 0 : STRIP.wire + STRIP.members + further * STRIP.pitch;
 }
 
-/** In a narrow room of such a height, a lone workload's records get so many lines in the API server. */
-const TABLES = [
-  { height: px(740), lines: 6 },
-  { height: px(620), lines: 4 },
-];
-
-/** The height that the API server has for records. With none, they stand above their rows. */
-export function recordsHeightBelow(sheet: Sheet, { rows, parts, tiling }: Contents): number {
-  const [row, other] = rows;
-  const isLone = row?.type === 'owner' && other === undefined && parts.has('workloads') && tiling === undefined;
-  const table = TABLES.find(({ height }) => sheet.height >= height);
-  return table && isLone && roomAround(sheet.focus).isSteady ? table.lines * TABLE_LINE + GAP : 0;
-}
-
-/** A tight strip has no plates. */
+/** A tight strip has no plates. `recordsHeight` is for the table and the shelf inside the API server. */
 export const heightBelow = (plane: Plane, isTight: boolean, recordsHeight: number): number =>
   STRIP.wire + STRIP.header + recordsHeight + linesHeight(plane) + (isTight ? 0 : PLATE);
 

@@ -27,7 +27,7 @@ export interface PlaneLayout {
   readonly header: Rect;
   /** The line at its foot, for the records of the nodes. */
   readonly nodes?: Rect;
-  /** Below the nodes, the room for a lone workload's records. */
+  /** Below the nodes, the room for the table and the shelf. */
   readonly records?: Rect;
   readonly members: readonly PlacedMember[];
   readonly plates: readonly Placed<{ readonly name: string }>[];

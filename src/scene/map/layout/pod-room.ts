@@ -24,6 +24,7 @@ export interface PodRoom {
   readonly ruleX?: number;
 }
 
+const MARGIN = 6;
 const NARROW_NODE = 200;
 /** The arrow from kube-proxy to its card runs here. */
 const FOR_ARROW = px(24);
@@ -34,14 +35,16 @@ export function podRoomIn(layout: Layout, row: PlacedRow, column: PlacedColumn, 
   const { form, cardWidth, hasCards } = layout.rules;
   const isLone = layout.rows.length === 1;
   const isBelowCards = hasCards && form !== 'dots' && isLone;
-  const isIndented = given.hasCalls || (layout.hasRuleDots && !isLone);
-  const from = (x: number): Rect => rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
+  const isIndented = given.hasCalls || (layout.hasRuleDots && !isLone && !layout.isOnAxis);
+  const from = (x: number): Rect => rect(x, row.cells.y, right(area) - MARGIN - given.reserved - x, row.cells.height);
   const whole = from(
-    isIndented ? ruleX + (area.width < NARROW_NODE ? -2 : 14) : area.x + (isBelowCards ? FOR_ARROW : GAP),
+    isIndented
+      ? ruleX + (area.width < NARROW_NODE ? -2 : 14)
+      : area.x + (layout.isOnAxis ? MARGIN : isBelowCards ? FOR_ARROW : GAP),
   );
 
   const [ofThin, most] = isIndented ? [INDENT.usual, INDENT.beside] : [INDENT.thin, INDENT.usual];
-  const usual = row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
+  const usual = row.isStrung && area.width < NARROW_NODE ? 0 : row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
   const isBelowDots = layout.hasRuleDots && !isBelowCards && !isIndented;
   const pastDots = isBelowDots ? Math.min(ruleX + INDENT.thin - whole.x, 0.3 * whole.width) : 0;
   const opensRules = form === 'beside' && !row.isThin && !isPool;

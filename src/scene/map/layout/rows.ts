@@ -1,7 +1,7 @@
 /** The rows. Each has its pipes and its pods on the nodes, and its records beside them or above them. */
 
 import { traitsOf } from '../../../model/objects/kinds.ts';
-import { bottom, clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { includes, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -21,6 +21,7 @@ import {
   STEPPER,
   TABLE_LINE,
 } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { placeRemarks } from './remarks.ts';
 import { presentsRules, type RulesLayout } from './rules.ts';
 import { chipSize, usualChips } from './shelf.ts';
@@ -51,6 +52,8 @@ export interface PlacedRow extends Omit<ShownRow, 'bars' | 'chips'> {
   readonly cells: Rect;
   /** Among many rows it is one line, and its pipes appear only when they matter. */
   readonly isThin: boolean;
+  /** Its thin pipes run through its middle, and its pods and their names stand on them. */
+  readonly isStrung: boolean;
   readonly heading?: Heading;
   /** Its records in the API server. */
   readonly table?: RowTable;
@@ -108,8 +111,13 @@ export const OWNED = { stem: 6, indent: 22, lanes: 14 };
 /** More rows than this are easier to read as a list. */
 export const MOST_ROOMY = 7;
 
-/** A lean row leaves its related objects to the shelf, unless something is wrong with them. */
-type Form = 'whole' | 'lean' | 'thin';
+/**
+ * A lean row leaves its related objects to the shelf, unless something is wrong with them. Of thin rows, only the
+ * users' Service has a line of its own, and it gives that up where that keeps the map from scrolling.
+ */
+type Form = 'whole' | 'lean' | 'thin' | 'thinnest';
+
+const isOneLine = (form: Form): boolean => form === 'thin' || form === 'thinnest';
 
 /** The height at which no row is cramped. */
 export const rowsHeight = (sheet: Sheet, contents: Contents, room: RowsRoom): number =>
@@ -151,9 +159,12 @@ export function placeRows(
     while (cells + 4 <= most && spareWith(at(cells + 4, form)) >= 0) cells += 4;
     return lowered(cells, hasRoomForNamesBeside(sheet, contents, room) ? CELLS.least : CELLS.withWords, form);
   }
-  const thinSpare = spareWith(at(CELLS.thinnest, 'thin'));
+  const fitsAs = (form: Form): boolean => spareWith(at(CELLS.thinnest, form)) >= 0;
+  const givesUpLine = isUncomposed(sheet.focus) && contents.plane && !fitsAs('thin') && fitsAs('thinnest');
+  const form = givesUpLine ? 'thinnest' : 'thin';
+  const thinSpare = spareWith(at(CELLS.thinnest, form));
   const thin = clamp(CELLS.thinnest + Math.floor(thinSpare / count), CELLS.thinnest, CELLS.thin);
-  return lowered(thin, CELLS.thinnest, 'thin');
+  return lowered(thin, CELLS.thinnest, form);
 }
 
 /** A column this wide has room for two pods with their names beside them. */
@@ -210,6 +221,7 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
   const chipsHeight = chips.length > 0 ? endOf(chipsFrom(0), 0) + RECORD_PITCH - RECORD : 0;
   const titleAbove = hasHeading ? RECORD_PITCH : 0;
 
+  const isStrung = isOneLine(form) && isUncomposed(sheet.focus) && !(isAbove && hasHeading) && !contents.tiling;
   const { bars, end: barsEnd } = placeBars(contents, row, room, isAbove ? y + titleAbove + chipsHeight : y);
   const cellsHeight = hasPods(row) ? room.cells : heightWithoutPods(sheet, contents, row, isAbove);
   const cells = rect(span.x, barsEnd, span.width, cellsHeight);
@@ -225,7 +237,7 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
   const cellsEnd = bottom(cells) + (owned.length > 0 ? OWNED.lanes : 0);
   const end = isAbove ? cellsEnd : Math.max(cellsEnd, sideEnd);
 
-  const freeLines = isAbove || form === 'thin' ? 0 : Math.floor((end - chipsHeight - titleEnd) / RECORD_PITCH);
+  const freeLines = isAbove || isOneLine(form) ? 0 : Math.floor((end - chipsHeight - titleEnd) / RECORD_PITCH);
   const recordsHeight = chips.length > 0 ? 0 : RECORD_PITCH * freeLines;
   const records = recordsHeight > 0 ? rect(inner.x, titleEnd, inner.width, recordsHeight) : undefined;
   const stepper = hasStepper(sheet, contents, row) ? endOfLine(status ?? title, STEPPER) : undefined;
@@ -234,9 +246,10 @@ function placeRow(sheet: Sheet, contents: Contents, row: ShownRow, room: RowRoom
   return {
     ...row,
     area: rect(left, y, right(span) - left, end - y),
-    bars,
+    bars: isStrung ? bars.map((bar) => (bar.isThin ? { ...bar, y: centre(cells).y } : bar)) : bars,
+    isStrung,
     cells: isLone ? { ...cells, height: cells.height + room.beyond.below } : cells,
-    isThin: form === 'thin',
+    isThin: isOneLine(form),
     heading: hasHeading ? { title, status, records, stepper } : undefined,
     chips: chipsFrom(isAbove ? y + titleAbove : titleEnd + recordsHeight + BELOW_RECORDS),
     related: row.chips,
@@ -254,7 +267,7 @@ function placeChips(chips: readonly Chip[], owned: readonly Chip[], room: Rect):
 }
 
 function chipsIn(form: Form, contents: Contents, row: ShownRow): readonly Chip[] {
-  if (form === 'thin') return [];
+  if (isOneLine(form)) return [];
   return usualChips(contents, row).filter(({ isBad }) => isBad || form !== 'lean');
 }
 
@@ -265,13 +278,14 @@ function placeBars(
   { form, rules, beyond, side, cells }: RowRoom,
   top: number,
 ): { bars: PlacedBar[]; end: number } {
-  const isThin = ({ id }: Bar): boolean => form === 'thin' && row.type !== 'service' && way?.services[0] !== id;
+  const isThin = ({ id }: Bar): boolean =>
+    isOneLine(form) && row.type !== 'service' && (form === 'thinnest' || way?.services[0] !== id);
   const able = rules.form === 'above' && rules.row === row.id ? row.bars.filter((bar) => hasRules(bar.service)) : [];
   const main = able.find(({ isMain }) => isMain) ?? able[0];
   const start = top - (row === rows[0] ? Math.min(beyond.above, rules.strip) : 0);
   const strip = { y: start + rules.air, height: rules.strip - 2 * rules.air };
   const air =
-    (side.kind === 'plane' || rules.hasCards) && form !== 'thin' && row.bars.length > 0
+    (side.kind === 'plane' || rules.hasCards) && !isOneLine(form) && row.bars.length > 0
       ? clamp((cells - CELLS.least) / 4, 0, GAP)
       : 0;
   let end = main ? start + rules.strip + BAR_PITCH : top + air;
@@ -296,7 +310,7 @@ function placeTitle(
 ): Pick<Heading, 'title' | 'status'> {
   const line = (top: number, height: number): Rect => rect(inner.x, top, inner.width, hasHeading ? height : 0);
   if (side.kind === 'none') return { title: line(y, RECORD) };
-  if (form === 'thin') return { title: line(cells.y, cells.height) };
+  if (isOneLine(form)) return { title: line(cells.y, cells.height) };
   // In the API server, each Service has a record at the height of its pipe.
   const top = side.kind === 'plane' && parts.has('services') ? cells.y : y;
   if (!hasPods(row)) return { title: line(top, cells.height) };

@@ -20,7 +20,7 @@ export interface ShelfLayout {
   readonly isFixed: boolean;
   /** Its buttons leave no room beside them, so even while it is folded it has a line below them. */
   readonly hasOwnLine: boolean;
-  /** In a low room, the button alone gets no line, and stands at the foot of the API server. */
+  /** In a low room, its buttons get no line, and stand at the foot of the API server. */
   readonly isInFoot: boolean;
   /** The button that unfolds the system's pods. */
   readonly system?: Rect;
@@ -58,7 +58,7 @@ export function placeShelf(
   { isSnug }: Fit,
   canShareFoot: boolean,
 ): ShelfLayout {
-  const { shelf, system, parts, rows } = contents;
+  const { shelf, system, parts, rows, roles } = contents;
   const isFixed = isSnug || parts.has('all-objects');
   const isOpen = isFixed || sheet.choice('shelf') === 'open';
   const width = widthOf(TEXT.systemPods) + 44;
@@ -72,7 +72,7 @@ export function placeShelf(
       system !== undefined &&
       !isOpen &&
       shelf.length === 0 &&
-      rows.every(({ chips }) => chips.length === 0),
+      !rows.some(({ chips }) => chips.some(({ key, isBad }) => (isBad && rows.length > 1) || roles.concerns(key))),
     hasOwnLine: room.width < LEAST_FOR_ONE_LINE && shelf.length > 0,
     system: system && rect(right(room) - width, 0, width, RECORD),
   };
@@ -88,6 +88,12 @@ export function pagerOf({ room, system }: Pick<ShelfLayout, 'room' | 'system'>, 
   const width = Math.max(PAGER, Math.min(wanted, end - room.x));
   return rect(end - width, 0, width, RECORD);
 }
+
+/** It has room only for a count. */
+export const pagerInFoot = ({ room, system }: Pick<ShelfLayout, 'room' | 'system'>): Rect => {
+  const width = widthOf(TEXT.shelf.more(88));
+  return rect((system?.x ?? right(room)) - width, 0, width, RECORD);
+};
 
 /** While it is folded, those that fit before its buttons. Unfolded, they begin below the buttons. */
 export function chipsOnShelf(

@@ -3,16 +3,16 @@
 import { bottom, clamp, type Rect, rect } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { px } from '../../kit/sheet/units.ts';
-import type { Contents, ShownRow } from '../contents/index.ts';
+import type { Contents } from '../contents/index.ts';
 import { ownersOf } from '../contents/owners.ts';
 import { isTarget } from '../contents/pod-looks.ts';
 import { hasPods } from '../contents/rows.ts';
 import { type Branch, isCalm, linesOf, treesOf } from '../contents/tree.ts';
 import { type Placed, RECORD, STEPPER, TABLE_LINE } from '../measures.ts';
 import type { PlacedBar, PlacedRow } from './rows.ts';
-import { usualChips } from './shelf.ts';
 
 export interface RowTable {
+  readonly area: Rect;
   readonly services: readonly Placed<PlacedBar>[];
   /** Each has the place of its first line. */
   readonly branches: readonly Placed<Branch>[];
@@ -21,7 +21,7 @@ export interface RowTable {
 }
 
 /** So many rows show their ReplicaSets and pods also while there is nothing to say about them. */
-const FEW_ROWS = 3;
+export const FEW_ROWS = 3;
 /** What a Service's and a workload's line get beyond the least, if there is room. */
 const AIR = px(6);
 
@@ -50,22 +50,6 @@ export function withTables(sheet: Sheet, contents: Contents, rows: readonly Plac
   });
 }
 
-/** A lone row as it is placed on the nodes when all its records are in the API server below them. */
-export const withoutRecords = (contents: Contents): Contents => ({
-  ...contents,
-  parts: new Set([...contents.parts].filter((part) => part !== 'workloads')),
-  rows: contents.rows.map((row) => ({ ...row, chips: [] })),
-});
-
-export function withTableBelow(sheet: Sheet, contents: Contents, rows: readonly PlacedRow[], area: Rect): PlacedRow[] {
-  return rows.map((row, i) => {
-    const whole = contents.rows[i] as ShownRow;
-    const chips = usualChips(contents, whole).map((chip) => ({ ...chip, area }));
-    const bars = contents.parts.has('services') ? row.bars : [];
-    return withTable(sheet, contents, { ...row, chips, related: whole.chips }, { area, bars, isListed: false });
-  });
-}
-
 interface TableRoom {
   readonly area: Rect;
   readonly bars: readonly PlacedBar[];
@@ -77,19 +61,25 @@ function withService(row: PlacedRow, { area, bars }: TableRoom): PlacedRow {
   if (row.chips.length > 0) return row;
   const y = area.y + clamp((row.area.height - TABLE_LINE) / 2, 0, px(12));
   const services = bars.map((bar) => ({ ...bar, area: { ...area, y, height: TABLE_LINE } }));
-  return { ...row, table: { services, branches: [], isListed: false } };
+  return { ...row, table: { area, services, branches: [], isListed: false } };
 }
 
-function withTable(sheet: Sheet, contents: Contents, row: PlacedRow, { area, bars, isListed }: TableRoom): PlacedRow {
+export function withTable(
+  sheet: Sheet,
+  contents: Contents,
+  row: PlacedRow,
+  { area, bars, isListed }: TableRoom,
+): PlacedRow {
   const { roles, parts } = contents;
   const pods = row.shown.filter(({ pod }) => !isTarget(pod));
   const owners = ownersOf(sheet, { ...row, chips: row.related });
   const active = owners.filter(({ isPrevious }) => !isPrevious);
   const isEventful = active.length > 1 || !pods.every(isCalm);
-  const lines = Math.max(1, Math.floor(area.height / TABLE_LINE)) - 1;
+  const lines = Math.max(1, Math.floor(area.height / TABLE_LINE + 0.001)) - 1;
 
-  // A rollout, or a pod that is only a record, takes the lines of the related objects and then of the Services.
-  const needed = active.length > 1 ? Math.min(2, active.length) : Number(pods.some(({ node }) => node === undefined));
+  // A rollout, a pod that is only a record, or the reader's interest takes the lines of the related objects and then of the Services.
+  const isAskedAbout = sheet.isNarrow && isListed && (row.isSelected || row.isNamed);
+  const needed = active.length > 1 ? 2 : Number(isAskedAbout || pods.some(({ node }) => node === undefined));
   const keeps = row.chips.filter(({ isBad }) => isBad || parts.has('all-objects')).slice(0, lines);
   const forServices = lines - keeps.length - (bars.some(({ key }) => roles.concerns(key)) ? 0 : Math.min(1, needed));
   const services = bars.slice(0, Math.max(0, forServices));
@@ -98,7 +88,7 @@ function withTable(sheet: Sheet, contents: Contents, row: PlacedRow, { area, bar
   const chips = row.chips.filter((chip) => keeps.includes(chip) || others.indexOf(chip) < forChips);
   const free = lines - services.length - chips.length;
 
-  const isOpen = free > 0 && (!isListed || isEventful || row.isNamed);
+  const isOpen = free > 0 && (!isListed || isEventful || row.isNamed || isAskedAbout);
   const trees = isOpen ? [...treesOf(pods, isListed ? active : owners, ({ key }) => roles.concerns(key))] : [];
   const tree = trees.find((one) => linesOf(one) <= free);
   // Two ReplicaSets can share a line.
@@ -126,7 +116,7 @@ function withTable(sheet: Sheet, contents: Contents, row: PlacedRow, { area, bar
         ...branch,
         area: { ...next(linesOf([branch]) * TABLE_LINE), height: TABLE_LINE },
       }));
-  const table = { services: isListed ? placeServices() : first, branches, isListed };
+  const table = { area, services: isListed ? placeServices() : first, branches, isListed };
   const stepperY = title.y + (title.height - RECORD) / 2;
   const stepper = row.heading?.stepper && rect(area.x + area.width - STEPPER, stepperY, STEPPER, RECORD);
   return { ...row, table, heading: { title, stepper }, chips: chips.map((chip) => ({ ...chip, area: next() })) };

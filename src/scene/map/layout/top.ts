@@ -47,6 +47,7 @@ export const PEOPLE_WIDTH = 160;
 /** From the users' pipe to the caption of a node port. */
 export const BESIDE_PIPE = 15;
 const WORDS = 210;
+const LEAST_CAPTION = 250;
 const LANE = 12;
 const STREET_LANE = 44;
 const LEAST_CORNER = 300;
@@ -60,6 +61,9 @@ const hasEntrances = (sheet: Sheet, contents: Contents): boolean =>
 const isSmall = ({ isNarrow, focus }: Sheet, isLow: boolean): boolean => isNarrow || isLow || isFar(focus);
 const topMargin = (isLow: boolean): number => (isLow ? 8 : 10);
 const headHeight = (small: boolean): number => (small ? 2 * LINE + 2 : 3 * LINE + 2);
+
+/** The people stand in the middle of the lines beside them. */
+export const peopleTop = (height: number, scale: number): number => Math.max(0, Math.floor((height - 62 * scale) / 2));
 
 /** `spare` is the height that the sheet has left beside roomy rows. */
 export function topHeightOf(
@@ -137,11 +141,20 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
       .filter((one) => one >= room.x && one + width <= right(room) && leaves(one) >= needs - 1)
       .sort((one, other) => Math.abs(one - usual) - Math.abs(other - usual))[0] ?? usual;
   const laneY = bottom(room) - LANE / 2;
-  const chipY = bottom(room) - LANE - RECORD + 1;
-  const y = Math.max(room.y, (hasEntrances(sheet, contents) ? chipY : laneY - LANE) - headHeight(small) - 14);
+  // A node port's caption needs no lane below it, unless the pipe turns there.
+  const isStraight = landings.length === 1 && Math.abs(wanted - x - half) < 0.8 * half;
+  const isCaption = roomAround(sheet.focus).isSteady && isStraight && way?.entrances[0]?.kind === TEXT.nodePort;
+  const chipY = bottom(room) - (isCaption ? LANE / 4 : LANE) - RECORD + 1;
+  const y = Math.max(
+    room.y,
+    (hasEntrances(sheet, contents) ? chipY : laneY - LANE) - headHeight(small) - (isCaption ? 0 : 14),
+  );
   const users = way && { area: rect(x, y, width, headHeight(small)), scale };
   // A slight bend would look like a mistake.
-  const exit = point(Math.abs(wanted - x - half) < 0.8 * half ? wanted : x + half, y + 62 * scale);
+  const exit = point(
+    Math.abs(wanted - x - half) < 0.8 * half ? wanted : x + half,
+    y + peopleTop(headHeight(small), scale) + 62 * scale,
+  );
   const line = rect(Math.max(room.x, x - 40), chipY, 0, RECORD);
   const entrances = entrancesAt(contents, exit.x, { ...line, width: right(room) - line.x });
   const taken = users ? [users.area, ...entrances.map(({ area }) => area)] : [];
@@ -164,7 +177,11 @@ function spansBeside(taken: readonly Rect[], room: Rect): Rect[] {
 /** Side by side. The first, which the users meet first, stands on their pipe. A node port is only a caption beside it. */
 function entrancesAt({ way, parts }: Contents, pipeX: number, room: Rect): Placed<Chip>[] {
   const chips = (way?.entrances ?? []).map(entranceChip).map((chip) => (parts.has('causes') ? chip : silent(chip)));
-  const widths = chips.map((chip) => Math.min(chipSize(chip).width, room.width / chips.length - 4));
+  const beside = right(room) - pipeX - BESIDE_PIPE;
+  const isCaption = chips.length === 1 && chips[0]?.kind === TEXT.nodePort && beside >= LEAST_CAPTION;
+  const widths = chips.map((chip) =>
+    Math.min(chipSize(chip).width, isCaption ? beside : room.width / chips.length - 4),
+  );
   const total = widths.reduce((sum, width) => sum + width + 4, -4);
   const start = chips[0]?.kind === TEXT.nodePort ? pipeX + BESIDE_PIPE : pipeX - (widths[0] ?? 0) / 2;
   let x = clamp(start, room.x, Math.max(room.x, right(room) - total));
