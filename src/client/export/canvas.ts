@@ -35,7 +35,7 @@ export async function pngOf(scene: Scene, options: PngOptions = {}): Promise<Blo
 }
 
 /** The option `isTooWide` of an SVG in a site's own font. */
-export async function rulerFor(look: Look): Promise<(shape: Shape) => boolean> {
+export async function rulerFor(look?: Look): Promise<(shape: Shape) => boolean> {
   const palette = paletteOf(look);
   const context = await canvasFor({ width: 1, height: 1 }, palette);
   return (shape) => isTooWide(context, shape, palette);
