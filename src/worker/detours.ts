@@ -86,8 +86,8 @@ export class Detours {
     this.guard(true);
     player.pause();
     // An act that is still under way in the detour will never be answered.
-    history.close();
-    if (start.branch !== undefined && history.scriptOf(start.branch)) history.seek(start.at, start.branch);
+    history.tree.close();
+    if (start.branch !== undefined && history.tree.get(start.branch)) history.seek(start.at, start.branch);
     else history.cut(start.inputs, start, 'slides');
     shown.tellHistory();
     show();

@@ -97,7 +97,7 @@ export class Follower {
       history.cut(shared, isBefore(theirs, mine) ? theirs : mine);
       this.host.show();
       // What the user has done in it is theirs to keep.
-      if (other < 0) history.remove(left);
+      if (other < 0) history.tree.remove(left);
     } else if (history.isPast && shared < inputs.length) this.seek(history, Number.MAX_VALUE);
     return history;
   }

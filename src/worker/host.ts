@@ -214,11 +214,11 @@ export class Host {
         this.detours.receive(message.order);
         break;
       case 'renameBranch':
-        history?.rename(message.branch, message.name);
+        history?.tree.rename(message.branch, message.name);
         shown.tellHistory();
         break;
       case 'deleteBranch':
-        history?.remove(message.branch);
+        history?.tree.remove(message.branch);
         shown.tellHistory();
         break;
       case 'load':
@@ -325,7 +325,7 @@ export class Host {
     this.freePlay.noteDetour(undefined);
     this.compare(null);
     this.show(record);
-    before?.close();
+    before?.tree.close();
     return history;
   }
 

@@ -102,7 +102,7 @@ export class Opening {
     }
     this.loading = undefined;
     const report = replay.report();
-    history.rename(history.branch, run.name);
+    history.tree.rename(history.branch, run.name);
     addBranches(history, run);
     const show = (): void => {
       host.begin(history, { playing: false, speed: speedFor(run.options, host.speed()) }, record.take());

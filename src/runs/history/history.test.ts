@@ -173,13 +173,13 @@ describe('branches', () => {
     go(history, 10_000);
     history.seek(5_000);
     act(history, { act: 'cordon', node: 'kind-worker', unschedulable: true });
-    history.rename(1, '  the old one ');
-    history.rename(2, ' ');
-    history.rename(7, 'nobody');
-    history.remove(2);
+    history.tree.rename(1, '  the old one ');
+    history.tree.rename(2, ' ');
+    history.tree.rename(7, 'nobody');
+    history.tree.remove(2);
     expect(history.view().branches.map(({ name }) => name)).toEqual(['the old one', 'cordon kind-worker']);
-    history.remove(1);
-    history.remove(1);
+    history.tree.remove(1);
+    history.tree.remove(1);
     go(history, 5_000);
     const digest = history.cluster.digest();
     history.seek(2_000);
@@ -195,7 +195,7 @@ describe('branches', () => {
     const told = act(history, deployment('web', 1));
     history.seek(500);
     act(history, { act: 'cordon', node: 'kind-worker', unschedulable: true });
-    history.remove(1);
+    history.tree.remove(1);
     expect(told.outcome?.error?.message).toContain('its branch was deleted');
   });
 });

@@ -8,22 +8,19 @@ import {
   type SimulatedCluster,
 } from '../../engine/cluster.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import type { BranchView, HistoryView } from '../../model/protocol/playback.ts';
-import type { BranchPlace } from '../../model/runs/run.ts';
+import type { HistoryView } from '../../model/protocol/playback.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import { titleOf } from './act-title.ts';
-import { type Branch, type Kept, keptBefore, keptOnDemand, nameOf, upTo } from './branch.ts';
+import { type Branch, type Kept, keptBefore, keptOnDemand, upTo } from './branch.ts';
+import { BranchTree } from './branch-tree.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { startOfLastChange } from './last-action.ts';
 import { isBefore, Playhead, type RecordedInput, type Running, type Script } from './playhead.ts';
+import { isFar, Replays, type Steps } from './replays.ts';
 import { FULL, MAX_INPUT_CHARS, sizeOf, sizeOfAll } from './room.ts';
 
 /** Going back in a run that was opened may take so many times as long as in one that was played. */
 const FEWER_WHILE_LOADING = 10;
-/** A replay through a gap keeps a checkpoint after so many messages. */
-const GAP_MESSAGES = 50_000;
-/** A gap of more virtual time than this takes noticeably long to replay. */
-const FAR_MS = 120_000;
 
 /** What was done before the first moment of a history that begins in the middle of a run. */
 export interface Earlier {
@@ -35,21 +32,15 @@ export interface Earlier {
   readonly workMs?: number;
 }
 
-/** Goes on until `stop` says true. Returns how much is done, from 0 to 1, or undefined at the end. */
-export type Steps = (stop?: () => boolean) => number | undefined;
-
 /**
  * The past of a run and its other futures. A run is its first moment and its inputs; kept moments make any time of it
  * quick to reach. Acting in the past begins a new branch.
  */
 export class History {
   private head: Playhead;
-  private readonly all: Branch[];
-  private current: Branch;
-  private nextId = 2;
-  /** Grows when there is something new to say of branches and kept moments. */
-  changes = 0;
+  readonly tree: BranchTree;
   private readonly checkpoints: Checkpoints;
+  private readonly replays: Replays;
   private readonly now: () => number;
   readonly isLarge: boolean;
   /** Who hears of a component that fails; without anybody it throws. */
@@ -57,12 +48,9 @@ export class History {
 
   constructor(cluster: SimulatedCluster, realNow: () => number, tellCrash?: (crash: Crash) => void, earlier?: Earlier) {
     this.tellCrash = tellCrash;
-    this.head = new Playhead(this.secured(cluster), earlier?.inputs.length, earlier?.running);
     this.now = realNow;
     this.isLarge = isLarge(cluster.options);
-    this.current = {
-      id: 1,
-      name: 'main',
+    this.tree = new BranchTree({
       forkedAt: earlier?.beginning?.at ?? cluster.now,
       inputs: [...(earlier?.inputs ?? [])],
       kept: [],
@@ -70,9 +58,10 @@ export class History {
       lastChoice: cluster.kernel.choices.last,
       savedChoices: cluster.kernel.choices.saved,
       hasGaps: earlier?.workMs !== undefined,
-    };
-    this.all = [this.current];
-    this.checkpoints = new Checkpoints(this.all, realNow, this.isLarge);
+    });
+    this.checkpoints = new Checkpoints(this.tree.all, realNow, this.isLarge);
+    this.replays = new Replays({ checkpoints: this.checkpoints, isLarge: this.isLarge, realNow, tellCrash });
+    this.head = new Playhead(this.replays.secured(cluster), earlier?.inputs.length, earlier?.running);
     this.checkpoints.work = earlier?.workMs ?? 0;
     this.keep();
     if (earlier?.beginning) this.current.kept.unshift(keptOnDemand(earlier.beginning));
@@ -83,6 +72,10 @@ export class History {
 
   /** Whether what happens just now happened before. */
   isReplaying = false;
+
+  private get current(): Branch {
+    return this.tree.current;
+  }
 
   /** What is shown. */
   get cluster(): SimulatedCluster {
@@ -107,7 +100,7 @@ export class History {
   }
 
   get branches(): readonly Branch[] {
-    return this.all;
+    return this.tree.all;
   }
 
   /** The earliest moment that can be shown. */
@@ -160,7 +153,7 @@ export class History {
       return undefined;
     }
     const isNew = this.isPast;
-    if (isNew) this.fork(position, titleOf(input));
+    if (isNew) this.tree.current = this.fork(position, titleOf(input));
     const entered: RecordedInput = { ...position, input, reply, ...(joins && { joins }) };
     this.current.inputs.push(entered);
     this.current.end = position;
@@ -172,7 +165,7 @@ export class History {
 
   /** Whether the run, with one more input, still fits into a file that can be opened. */
   hasRoomFor(input: Act, share = 1): boolean {
-    return sizeOfAll(this.all) + sizeOf(input) <= share * MAX_INPUT_CHARS;
+    return sizeOfAll(this.tree.all) + sizeOf(input) <= share * MAX_INPUT_CHARS;
   }
 
   /** Goes through a run that was recorded elsewhere as if it happened now; false when it is at its end. */
@@ -225,45 +218,45 @@ export class History {
    * from 0 to 1. Only the last call changes what is shown, and it returns undefined. `watch` gets the cluster first.
    */
   seekInSteps(at: number, id = this.current.id, watch?: (cluster: SimulatedCluster) => void): Steps | undefined {
-    const branch = this.branchOf(id);
+    const branch = this.tree.get(id);
     if (branch === undefined) return undefined;
     if (!this.isPast) this.keep();
-    const head = this.headBefore(branch, at);
+    const head = this.replays.headBefore(branch, at);
     watch?.(head.cluster);
-    const goOn = this.replayInSteps(head, branch, at);
+    const goOn = this.replays.inSteps(head, branch, at);
     return (stop) => {
       const done = goOn(stop);
       if (done !== undefined) return done;
       this.head = head;
-      this.current = branch;
+      this.tree.current = branch;
       branch.isUnseen = false;
       this.checkpoints.work = 0;
-      this.changes++;
+      this.tree.changes++;
       return undefined;
     };
   }
 
-  /** Whether a time lies far into a part of the run that has not been replayed since the run was loaded. */
+  /** Whether only a long replay leads to that time. */
   isFar(at: number, id = this.current.id): boolean {
-    const branch = this.branchOf(id);
-    return branch?.hasGaps === true && Math.min(at, branch.end.at) - keptBefore(branch, at).at > FAR_MS;
+    const branch = this.tree.get(id);
+    return branch !== undefined && isFar(branch, at);
   }
 
   /** Makes such a time of this branch quick to reach, and shows nothing. */
   approachInSteps(at: number): Steps {
-    return this.replayInSteps(this.headBefore(this.current, at), this.current, at);
+    return this.replays.inSteps(this.replays.headBefore(this.current, at), this.current, at);
   }
 
   /** A cluster at a time of any branch, apart from what is shown. */
   playheadAt(at: number, id = this.current.id): Playhead | undefined {
-    const branch = this.branchOf(id);
-    return branch && this.at(branch, at);
+    const branch = this.tree.get(id);
+    return branch && this.replays.at(branch, at);
   }
 
   /** A copy of this branch as it was then, to see what follows; until something else was done to it. */
   ahead(at: number): { readonly copy: SimulatedCluster; readonly until: number } {
     const isHere = at === this.cluster.now;
-    const head = isHere ? this.head : this.at(this.current, at);
+    const head = isHere ? this.head : this.replays.at(this.current, at);
     const until = this.current.inputs[head.entered]?.at ?? Number.POSITIVE_INFINITY;
     return { copy: isHere ? this.cluster.fork() : head.cluster, until };
   }
@@ -286,24 +279,16 @@ export class History {
     return this.head.pending;
   }
 
-  scriptOf(id: number): Script | undefined {
-    return this.branchOf(id);
-  }
-
   /** Gives a function that undoes all that happens from now on, and says whether anything has. */
   undoing(): () => boolean {
-    const { current, nextId } = this;
-    const { end, lastChoice } = current;
+    const { current } = this;
+    const undoBranches = this.tree.undoing();
     const { entered } = this.head;
     const { position } = this.cluster;
-    const inputs = current.inputs.length;
     return () => {
       if (this.head.entered === entered && !isBefore(position, this.cluster.position)) return false;
-      this.all.splice(0, this.all.length, ...this.all.filter(({ id }) => id < nextId));
-      this.nextId = nextId;
-      this.current = Object.assign(current, upTo(current, end, inputs), { lastChoice });
-      this.head = this.at({ ...current, ...upTo(current, position, entered) }, position.at);
-      this.changes++;
+      undoBranches();
+      this.head = this.replays.at({ ...current, ...upTo(current, position, entered) }, position.at);
       return true;
     };
   }
@@ -315,44 +300,8 @@ export class History {
     this.current.kept = [first];
     this.current.end = first;
     this.current.lastChoice = first.moment.choices.last;
-    this.head = new Playhead(this.secured(continueFrom(first.moment)));
+    this.head = new Playhead(this.replays.secured(continueFrom(first.moment)));
     this.checkpoints.work = 0;
-  }
-
-  private at(branch: Branch, at: number): Playhead {
-    const head = this.headBefore(branch, at);
-    this.replayInSteps(head, branch, at)();
-    return head;
-  }
-
-  private headBefore(branch: Branch, at: number): Playhead {
-    const from = keptBefore(branch, at);
-    return new Playhead(this.secured(continueFrom(from.moment)), from.entered, from.pending);
-  }
-
-  private replayInSteps(head: Playhead, branch: Branch, at: number): Steps {
-    const from = head.cluster.now;
-    const to = Math.min(at, branch.end.at);
-    const keptEvery = branch.hasGaps && !this.isLarge ? GAP_MESSAGES : Number.POSITIVE_INFINITY;
-    let messages = 0;
-    let workMs = 0;
-    return (stop) => {
-      let isStopped = false;
-      const stops = (): boolean => {
-        isStopped = stop?.() === true;
-        return ++messages >= keptEvery || isStopped;
-      };
-      for (;;) {
-        const began = this.now();
-        head.replayTo(branch, to, stops);
-        workMs += this.now() - began;
-        if (isStopped) return (head.cluster.now - from) / (to - from || 1);
-        if (messages < keptEvery) return undefined;
-        this.checkpoints.fillGap(branch, head, workMs);
-        messages = 0;
-        workMs = 0;
-      }
-    };
   }
 
   private markEnd(): void {
@@ -360,27 +309,19 @@ export class History {
     this.current.lastChoice = this.cluster.kernel.choices.last;
   }
 
-  private secured(cluster: SimulatedCluster): SimulatedCluster {
-    return this.tellCrash === undefined ? cluster : cluster.outlive(this.tellCrash);
-  }
-
-  private branchOf(id: number): Branch | undefined {
-    return this.all.find((known) => known.id === id);
-  }
-
   // --- branches --------------------------------------------------------------------------------------------------
 
   /** Shows the end of a new branch, which is this one up to there and with only so many inputs. */
   cut(entered: number, { at, after }: Position, title = 'class'): void {
-    this.fork({ at, after }, title, entered);
-    this.head = this.at(this.current, at);
+    this.tree.current = this.fork({ at, after }, title, entered);
+    this.head = this.replays.at(this.current, at);
     this.current.lastChoice = this.cluster.kernel.choices.last;
   }
 
   /** Goes on from the shown moment in a new branch, so that the present one stays as it is. */
   branchOff(title: string): void {
     if (!this.isPast) this.keep();
-    this.fork(this.cluster.position, title);
+    this.tree.current = this.fork(this.cluster.position, title);
   }
 
   /**
@@ -410,69 +351,15 @@ export class History {
     const last = current.inputs.at(-1);
     if (last === undefined) return;
     this.fork({ at: last.at, after: last.after }, `before ${titleOf(last.input)}`, current.inputs.length - 1);
-    this.current = current;
   }
 
-  private fork(at: Position, title: string, entered = this.head.entered): void {
-    const parent = this.current;
-    const id = this.nextId++;
-    this.current = {
-      id,
-      name: nameOf(title, this.all),
-      parent: parent.id,
-      forkedAt: at.at,
-      ...upTo(parent, at, entered),
-      lastChoice: this.cluster.kernel.choices.last,
-      savedChoices: parent.savedChoices,
-      hasGaps: parent.hasGaps,
-    };
-    this.all.push(this.current);
-    this.changes++;
-  }
-
-  /** Puts the shown branch of a loaded run back among its others. Branches that the replay has begun are among those. */
-  addBranches(shown: BranchPlace, others: readonly Branch[]): void {
-    Object.assign(this.current, shown);
-    this.all.splice(0, this.all.length, ...[this.current, ...others].sort((a, b) => a.id - b.id));
-    this.nextId = (this.all.at(-1) as Branch).id + 1;
-    this.changes++;
-  }
-
-  rename(id: number, name: string): void {
-    const branch = this.branchOf(id);
-    if (branch === undefined || name.trim() === '') return;
-    branch.name = name.trim().slice(0, 60);
-    this.changes++;
-  }
-
-  /** Lets go of a branch that is not shown. What left it stays where it is. */
-  remove(id: number): void {
-    const index = this.all.findIndex((branch) => branch.id === id);
-    if (index < 0 || id === this.current.id) return;
-    const [gone] = this.all.splice(index, 1) as [Branch];
-    this.changes++;
-    const stays = new Set(this.all.flatMap(({ inputs }) => inputs));
-    for (const entered of gone.inputs) {
-      if (!stays.has(entered))
-        entered.reply?.({ error: { message: 'its branch was deleted before there was an answer' } });
-    }
-  }
-
-  /** Nothing of it goes on: who still waits for an outcome waits no longer. */
-  close(): void {
-    for (const entered of this.all.flatMap(({ inputs }) => inputs)) {
-      entered.reply?.({});
-      entered.reply = undefined;
-    }
+  private fork(at: Position, title: string, entered = this.head.entered): Branch {
+    return this.tree.fork({ title, at, entered, lastChoice: this.cluster.kernel.choices.last });
   }
 
   view(): HistoryView {
-    const branches = this.all.map(({ id, name, parent, forkedAt, end, inputs }): BranchView => {
-      const acts = inputs.filter((input) => input.at >= forkedAt || parent === undefined).length;
-      return { id, name, forkedAt, end: end.at, acts, ...(parent !== undefined && { parent }) };
-    });
     return {
-      branches,
+      branches: this.tree.view(),
       current: this.current.id,
       keptFrom: this.checkpoints.quickFrom(this.current),
       bytes: this.checkpoints.bytes(),
@@ -481,12 +368,12 @@ export class History {
   }
 
   private keep(): void {
-    if (this.checkpoints.keep(this.current, this.head)) this.changes++;
+    if (this.checkpoints.keep(this.current, this.head)) this.tree.changes++;
   }
 
   /** Lets go of all kept moments but the first: every other one takes longer to reach. */
   forgetPast(): void {
-    for (const branch of this.all) branch.kept.length = 1;
-    this.changes++;
+    for (const branch of this.tree.all) branch.kept.length = 1;
+    this.tree.changes++;
   }
 }

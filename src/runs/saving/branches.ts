@@ -63,7 +63,7 @@ export function addBranches(history: History, { options, branches, setUp = 0 }: 
       isUnseen: true,
     };
   });
-  history.addBranches(branches.shown, others);
+  history.tree.addLoaded(branches.shown, others);
 }
 
 const placeOf = ({ id, parent, forkedAt }: BranchPlace): BranchPlace => ({

@@ -127,7 +127,7 @@ it('leaves alone what the cluster has made up, and what a lesson has', () => {
 
 it("leaves out what comes after the shown moment, and a branch's name", () => {
   const player = played(['kubectl run early --image=nginx', 'kubectl run later --image=nginx']);
-  player.history.rename(player.history.branch, 'later');
+  player.history.tree.rename(player.history.branch, 'later');
   player.history.seek((player.history.script.inputs[1]?.at ?? 0) - 1);
   for (const { run } of [shared(player), shareable({ run: player.save() })]) {
     expect(contentOf(run)).toContain('early');

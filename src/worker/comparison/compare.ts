@@ -47,7 +47,7 @@ function otherBranch(history: History, id: number): ComparedCluster | undefined 
     goTo(at, stop) {
       if (head === undefined || at < head.cluster.now) head = history.playheadAt(at, id) ?? head;
       const { cluster } = head as NonNullable<typeof head>;
-      const script = history.scriptOf(id);
+      const script = history.tree.get(id);
       if (script !== undefined && head?.isIn(script)) return head.replayTo(script, at, stop) && cluster.now >= at;
       return cluster.advanceTo(at, stop);
     },

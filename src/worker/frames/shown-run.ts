@@ -108,8 +108,8 @@ export class ShownRun {
   /** Branches and kept moments, when there is something new to say of them. */
   tellHistory(begun?: number, undone?: string): void {
     const { history } = this;
-    if (history === undefined || (this.told === history.changes && begun === undefined)) return;
-    this.told = history.changes;
+    if (history === undefined || (this.told === history.tree.changes && begun === undefined)) return;
+    this.told = history.tree.changes;
     this.sender.post({
       type: 'history',
       history: { ...history.view(), ...(begun !== undefined && { begun, undone }) },
@@ -117,7 +117,7 @@ export class ShownRun {
   }
 
   close(): void {
-    this.history?.close();
+    this.history?.tree.close();
     this.history = undefined;
   }
 }

@@ -1,7 +1,8 @@
 import type { FromWorker, ToWorker } from '../../model/channel/messages.ts';
 import type { Progress } from '../../model/protocol/playback.ts';
 import type { RunRecord } from '../../model/runs/run.ts';
-import type { History, Steps } from '../../runs/history/history.ts';
+import type { History } from '../../runs/history/history.ts';
+import type { Steps } from '../../runs/history/replays.ts';
 import { type Recorder, recordOf } from '../frames/recorder.ts';
 import type { Clock } from './real-time.ts';
 
