@@ -44,7 +44,7 @@ export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';
 export { randomFault } from './inputs/faults/chaos.ts';
 export { type Choice, choicesUpTo, linked } from './kernel/choices.ts';
-export type { Moment } from './kernel/moment.ts';
+export { bytesBeside, type Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';

@@ -33,6 +33,20 @@ describe('the log of messages', () => {
     expect([...log.from(last - 2)].map(({ id }) => id)).toEqual([last - 2, last - 1, last]);
   });
 
+  it('that an undo has left behind lets go of what the newer one has let go of', () => {
+    const old = new MessageLog();
+    for (let id = 1; id <= 5000; id++) old.remember(message(id, id - 1));
+    const log = MessageLog.of(old.keep(5001));
+    old.forgetAsMuchAs(log);
+    expect(old.get(1)).toBeDefined();
+    for (let id = 5001; id <= MAX_CAUSES + 2000; id++) log.remember(message(id, id - 1));
+    old.forgetAsMuchAs(log);
+    expect([old.get(1), old.get(5000)?.id]).toEqual([undefined, 5000]);
+    for (let id = MAX_CAUSES + 2001; id <= MAX_CAUSES + 8000; id++) log.remember(message(id, id - 1));
+    old.forgetAsMuchAs(log);
+    expect(old.bytes).toBe(0);
+  });
+
   it('does not make small what is still on its way', () => {
     const log = new MessageLog();
     log.lighten = () => ({ type: 'small' });

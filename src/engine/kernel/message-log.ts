@@ -16,6 +16,9 @@ const MAX_CHUNKS = Math.floor(MAX_CAUSES / CHUNK);
 const SHORT_CHUNKS = 4;
 /** The longest chain of periodic messages that is kept as the cause of a non-periodic one. */
 const MAX_ROOTS_AT_ONCE = 40;
+/** About what a message takes in memory, whole and packed; measured with V8. */
+const WHOLE_BYTES = 400;
+const PACKED_BYTES = 150;
 
 /** The log as a moment keeps it: all that was sent before `newest`. */
 export interface KeptLog {
@@ -113,6 +116,21 @@ export class MessageLog {
     this.heartbeats.fill(undefined);
   }
 
+  /** Lets go of the messages that a newer log of the same run has let go of because it is full. */
+  forgetAsMuchAs({ chunks }: MessageLog): void {
+    if (chunks.length < MAX_CHUNKS) return;
+    const oldest = chunks[0]?.news.at(0) as Message;
+    this.chunks = this.chunks.slice(Math.max(0, this.chunkOf(oldest.id)));
+    if ((this.chunks[0]?.news.at(this.chunks[0].news.length - 1)?.id ?? oldest.id) < oldest.id) this.chunks.shift();
+    this.forgetCausesUpTo(oldest.id);
+  }
+
+  /** About how much memory its non-periodic messages take. */
+  get bytes(): number {
+    const bytesOf = ({ news }: Chunk): number => news.length * (Array.isArray(news) ? WHOLE_BYTES : PACKED_BYTES);
+    return this.chunks.reduce((bytes, chunk) => bytes + bytesOf(chunk), 0);
+  }
+
   keep(newest: number): KeptLog {
     return { log: this, newest };
   }
@@ -170,9 +188,13 @@ export class MessageLog {
     if (this.chunks.length <= (this.isShort ? SHORT_CHUNKS : MAX_CHUNKS)) return;
     this.chunks.shift();
     const oldest = this.chunks[0]?.news.at(0) as Message;
+    this.forgetCausesUpTo(oldest.id);
+  }
+
+  private forgetCausesUpTo(oldest: number): void {
     for (const kept of [this.roots, this.also]) {
       for (const id of kept.keys()) {
-        if (id > oldest.id) break;
+        if (id > oldest) break;
         kept.delete(id);
       }
     }

@@ -25,6 +25,12 @@ export interface Moment {
 const ROW_BYTES = 50;
 const INDEX_BYTES = 180;
 const OBJECT_BYTES = 90;
+/** The same for a key within an index, and for the value of a row, such as a request or a version of an API object. */
+const INDEXED_ROW_BYTES = 30;
+const VALUE_BYTES = 800;
+
+/** What a moment consists of: the images of its tables, and so many bytes of other objects. */
+const contents = new WeakMap<Moment['dump'], { readonly images: readonly TableImage[]; readonly bytes: number }>();
 
 export function takeMoment(kernel: Kernel, more: unknown): Moment {
   addWork('kept', kernel.processes.size);
@@ -32,14 +38,36 @@ export function takeMoment(kernel: Kernel, more: unknown): Moment {
   const dump = dumpOf(kernel, more, copier.transfer);
   const log = kernel.log.keep(kernel.nextMessageId);
   const choices = { saved: kernel.choices.saved, last: kernel.choices.last };
+  const bytes = copier.objectBytes + dump.queue.length * 8 + dump.links.length * 100;
+  contents.set(dump, { images: copier.images, bytes });
   return {
     dump,
     log,
     choices,
     objectLimit: kernel.objectLimit,
-    bytes: copier.bytes + dump.queue.length * 8 + dump.links.length * 100,
+    bytes: bytes + copier.newTableBytes,
   };
 }
+
+/** About how much memory a moment holds that an earlier one does not. The further they lie apart, the less they share. */
+export function bytesBeside(moment: Moment, earlier: Moment): number {
+  const { images = [], bytes = 0 } = contents.get(moment.dump) ?? {};
+  const earlierImages = new Set(contents.get(earlier.dump)?.images);
+  const values = new Set<unknown>();
+  let tableBytes = 0;
+  // What is left in the set afterwards are the tables that have changed since.
+  const own = images.filter((image) => !earlierImages.delete(image));
+  for (const { rows } of earlierImages) for (const value of rows.values()) values.add(value);
+  const known = values.size;
+  for (const image of own) {
+    tableBytes += bytesOfImage(image) + image.rows.size * image.indexed.length * INDEXED_ROW_BYTES;
+    for (const value of image.rows.values()) if (typeof value === 'object') values.add(value);
+  }
+  return bytes + tableBytes + (values.size - known) * VALUE_BYTES;
+}
+
+const bytesOfImage = ({ rows, indexed }: TableImage): number =>
+  indexed.reduce((bytes, index) => bytes + index.size * INDEX_BYTES, rows.size * ROW_BYTES);
 
 /** A kernel that goes on from a moment exactly as the original did. */
 export function continueMoment(
@@ -83,7 +111,10 @@ const isShared = (value: object): boolean => 'metadata' in value || 'modRevision
  * back.
  */
 class Copier {
-  bytes = 0;
+  objectBytes = 0;
+  /** Of the tables that no moment had yet. */
+  newTableBytes = 0;
+  readonly images: TableImage[] = [];
   private readonly done = new Map<object, unknown>();
   readonly transfer = {
     value: (value: unknown): unknown => this.copy(value),
@@ -123,20 +154,23 @@ class Copier {
       unchanging.add(value);
       return value;
     }
-    this.bytes += OBJECT_BYTES;
+    this.objectBytes += OBJECT_BYTES;
     return copy;
   }
 
   private special(value: object): unknown {
-    if (value instanceof Table) return value.image((image) => this.count(image));
+    if (value instanceof Table) return this.imageOf(value);
     if (value instanceof TableImage) return value.table();
     if (value instanceof Kept) return classNamed(value.name).load(this.copy(value.dump));
     const [name, { dump }] = classOf(value);
     return new Kept(name, this.copy(dump(value as never)));
   }
 
-  private count({ rows, indexed }: TableImage): void {
-    this.bytes += rows.size * ROW_BYTES;
-    for (const index of indexed) this.bytes += index.size * INDEX_BYTES;
+  private imageOf(table: Table<unknown>): TableImage {
+    const image = table.image((made) => {
+      this.newTableBytes += bytesOfImage(made);
+    });
+    if (image.rows.size > 0) this.images.push(image);
+    return image;
   }
 }

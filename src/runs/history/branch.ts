@@ -11,8 +11,8 @@ export interface Kept extends Position {
   readonly pending: Playhead['pending'];
   /** Engine work since the beginning of the run, in ms. */
   readonly work: number;
-  /** Zero for one that is made on demand. */
-  readonly bytes: number;
+  /** What it holds beside the checkpoint before it. Zero for one that is made on demand. */
+  bytes: number;
 }
 
 /** The first checkpoint of a run, whose cluster is made only when it is needed. */

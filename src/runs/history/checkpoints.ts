@@ -1,10 +1,11 @@
-import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { bytesBeside, type Moment, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Branch, Kept } from './branch.ts';
 import { isBefore, type Playhead } from './playhead.ts';
 
 /** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
-export const HISTORY_BYTES = 64 * 2 ** 20;
-const LARGE_HISTORY_BYTES = 96 * 2 ** 20;
+export const HISTORY_BYTES = 96 * 2 ** 20;
+/** The log of messages grows for hours, and takes up to so much of that. A large cluster's log comes on top. */
+const MOST_LOG_BYTES = 64 * 2 ** 20;
 /** When memory is short, checkpoints from before so many inputs keep only what a replay needs. */
 const RECENT_INPUTS = 16;
 /** Engine work between two kept moments: about what going to a moment costs at most. */
@@ -20,7 +21,7 @@ const MACHINES_PER_LIMIT = 350;
 const QUICK_MS = 4 * KEPT_EVERY_MS;
 /** The few moments of a large cluster lie almost evenly: an older one counts half only after so much work. */
 const LARGE_AGE_MS = 30_000;
-/** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
+/** A large cluster has too many rows to compare. Each message before a moment adds about so much to it; measured. */
 const MESSAGE_BYTES = 180;
 
 /** Decides which moments of a run's branches are kept, within a limit of memory. */
@@ -41,10 +42,7 @@ export class Checkpoints {
 
   /** One moment of the largest cluster takes half of what a small one has for all. */
   limitFor(cluster: SimulatedCluster): number {
-    return (
-      (this.isLarge ? LARGE_HISTORY_BYTES : HISTORY_BYTES) *
-      Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT)
-    );
+    return HISTORY_BYTES * Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT);
   }
 
   private last({ kept }: Branch): Kept {
@@ -66,7 +64,7 @@ export class Checkpoints {
     const before = kept[kept.length - 1];
     if (before?.at === at && before.after === after && before.entered === entered) return false;
     const moment = cluster.moment();
-    const bytes = moment.bytes + (after - (before?.after ?? after)) * MESSAGE_BYTES;
+    const bytes = this.bytesAfter(before, moment, after);
     kept.push({ at, after, moment, entered, pending, work: (before?.work ?? 0) + this.work, bytes });
     this.work = 0;
     const cost = this.now() - from;
@@ -83,7 +81,7 @@ export class Checkpoints {
     const before = kept[place];
     if (before === undefined) return;
     const moment = cluster.moment();
-    const bytes = moment.bytes + (position.after - before.after) * MESSAGE_BYTES;
+    const bytes = this.bytesAfter(before, moment, position.after);
     const work = Math.min(before.work + workMs, kept[place + 1]?.work ?? Number.POSITIVE_INFINITY);
     kept.splice(place + 1, 0, { ...position, moment, entered, pending, work, bytes });
     this.makeRoom(branch, cluster);
@@ -94,9 +92,16 @@ export class Checkpoints {
     return this.last(branch).work + this.work;
   }
 
-  bytes(): number {
+  /** Asking for the moment of a checkpoint that is made on demand would make it. */
+  private bytesAfter(before: Kept | undefined, moment: Moment, after: number): number {
+    if (this.isLarge) return moment.bytes + (after - (before?.after ?? after)) * MESSAGE_BYTES;
+    return before?.bytes ? bytesBeside(moment, before.moment) : moment.bytes;
+  }
+
+  /** About what the past of the shown cluster's run takes. */
+  bytes({ kernel }: SimulatedCluster): number {
     const counted = new Set<Kept>();
-    let bytes = 0;
+    let bytes = this.isLarge ? 0 : Math.min(MOST_LOG_BYTES, kernel.log.bytes);
     for (const { kept } of this.all) {
       for (const moment of kept) {
         if (counted.has(moment)) continue;
@@ -108,13 +113,13 @@ export class Checkpoints {
   }
 
   private makeRoom(shown: Branch, cluster: SimulatedCluster): void {
-    if (this.bytes() > this.limitFor(cluster)) this.lightenOld(shown, cluster);
-    while (this.bytes() > this.limitFor(cluster) && this.thinOut(shown));
+    if (this.bytes(cluster) > this.limitFor(cluster)) this.lightenOld(shown, cluster);
+    while (this.bytes(cluster) > this.limitFor(cluster) && this.thinOut(shown));
   }
 
   /**
    * A moment holds on to more than itself: to the moments before the user's last acts, which experiments start from, and
-   * to the heartbeats of a log that an undo or a seek has left behind. Without this, each act would cost memory for good.
+   * to the messages of a log that an undo or a seek has left behind. Without this, each act would cost memory for good.
    */
   private lightenOld({ inputs }: Branch, { kernel }: SimulatedCluster): void {
     const since = inputs.at(-RECENT_INPUTS)?.at ?? 0;
@@ -123,27 +128,51 @@ export class Checkpoints {
     for (const old of taken.filter(({ at }) => at < since)) {
       const { dump, log, objectLimit, choices, bytes } = old.moment;
       old.moment = { dump, log, objectLimit, choices, bytes };
-      if (!inUse.has(log.log)) log.log.forgetHeartbeats();
+    }
+    for (const log of new Set(taken.map(({ moment }) => moment.log.log))) {
+      if (inUse.has(log)) continue;
+      log.forgetHeartbeats();
+      log.forgetAsMuchAs(kernel.log);
     }
   }
 
-  /** Lets go of the moment that will be missed least; false when only firsts and lasts are left. */
+  /** Lets go of the moment that will be missed least; false when none can go. */
   private thinOut(shown: Branch): boolean {
+    const gone = this.leastMissed(shown);
+    if (gone === undefined) return false;
+    const counted = new Set<Kept>();
+    for (const branch of this.all) {
+      const place = branch.kept.indexOf(gone);
+      if (place < 0) continue;
+      const next = branch.kept[place + 1];
+      // The next one now holds alone what the two have shared.
+      if (next && !this.isLarge && !counted.has(next)) {
+        next.bytes = this.bytesAfter(branch.kept[place - 1], next.moment, next.after);
+        counted.add(next);
+      }
+      branch.kept = branch.kept.toSpliced(place, 1);
+    }
+    return true;
+  }
+
+  /** Each undo leaves a branch behind, so a branch's last moment can go too, once it has no other of its own. */
+  private leastMissed(shown: Branch): Kept | undefined {
+    const ofShown = new Set(shown.kept);
     let best: { kept: Kept; loss: number } | undefined;
     for (const branch of this.all) {
       const { kept } = branch;
       const isShown = branch === shown;
-      const end = this.last(branch).work;
-      for (let i = 1; i < kept.length - 1; i++) {
-        const [before, moment, after] = kept.slice(i - 1, i + 2) as [Kept, Kept, Kept];
+      const end = Math.max(this.last(branch).work, this.last(shown).work);
+      for (let i = 1; i < kept.length; i++) {
+        const [before, moment, after] = kept.slice(i - 1, i + 2) as [Kept, Kept, Kept?];
+        const mayGo = isShown ? after !== undefined : !ofShown.has(moment) && (after || ofShown.has(before));
+        if (!mayGo) continue;
         const age = 1 + (end - moment.work) / (this.isLarge ? LARGE_AGE_MS : QUICK_MS);
-        const loss = ((after.work - before.work) / age) * (isShown ? 1 : 0.1);
+        const loss = (((after ?? moment).work - before.work) / age) * (isShown ? 1 : 0.1);
         if (best === undefined || loss < best.loss) best = { kept: moment, loss };
       }
     }
-    if (best === undefined) return false;
-    for (const branch of this.all) branch.kept = branch.kept.filter((moment) => moment !== best.kept);
-    return true;
+    return best?.kept;
   }
 
   /** From when on every moment of this branch is quick to reach. */

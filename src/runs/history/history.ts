@@ -362,7 +362,7 @@ export class History {
       branches: this.tree.view(),
       current: this.current.id,
       keptFrom: this.checkpoints.quickFrom(this.current),
-      bytes: this.checkpoints.bytes(),
+      bytes: this.checkpoints.bytes(this.cluster),
       limit: this.checkpoints.limitFor(this.cluster),
     };
   }

@@ -25,7 +25,10 @@ export interface Line {
   isStepped?: true;
 }
 
-/** Keeps the stories of each branch, and posts their steps to the page as they become known. */
+/** An older story is worked out again when the reader goes back to it. */
+export const MOST_STORIES = 40;
+
+/** Keeps the latest stories of each branch, and posts their steps to the page as they become known. */
 export class StoryLines {
   private readonly post: (part: StoryPart) => void;
   /** In the order of time. */
@@ -67,6 +70,8 @@ export class StoryLines {
     const others = this.byBranch.get(branch) ?? [];
     const before = others.filter((other) => other.since < since).map((other) => endedAt(other, since));
     this.byBranch.set(branch, [...before, line, ...others.filter((other) => other.since > since)]);
+    const isRecent = ({ id }: Line): boolean => id > line.id - MOST_STORIES;
+    for (const [id, lines] of this.byBranch) this.byBranch.set(id, lines.filter(isRecent));
     this.branch = branch;
     return line;
   }

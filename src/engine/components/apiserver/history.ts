@@ -11,7 +11,8 @@ const SLACK = 1024;
 export function remember(state: ApiServerState, prefix: string, change: Change): void {
   const cache = state.caches.get(prefix) as Cache;
   const { changes } = cache;
-  changes.push(change);
+  // Checkpoints share what is frozen, and would otherwise each copy the whole history.
+  changes.push(Object.freeze(change));
   while (changes.length - cache.head > MIN_HISTORY) {
     const last = changes[cache.head] as Change;
     if (last.at > change.at - HISTORY_MS && changes.length - cache.head <= MAX_HISTORY) break;
