@@ -4,7 +4,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseInMainMenu } from './acts.ts';
 import { kept, typeLine } from './free-play.ts';
-import { button, terminalOutput } from './locators.ts';
+import { button, commandLine, terminalOutput } from './locators.ts';
 import { clustersOfTab } from './stored-clusters.ts';
 import { like, say } from './words.ts';
 
@@ -41,7 +41,7 @@ test('a closed tab is offered to the next visit, with its branches, and so is it
 
   const next = await context.newPage();
   await next.goto('index.html');
-  await expect(offer(next)).toContainText(like('clusters.offer', { name: 'web' }));
+  await expect(offer(next).getByText('web', { exact: true })).toBeVisible();
   await expect(terminalOutput(next)).not.toContainText('web');
   await button(offer(next), say('clusters.open')).click();
   await expect(terminalOutput(next)).toContainText('deployment.apps/web created');
@@ -79,7 +79,9 @@ test('two tabs that open one cluster go on with one each, until everything is de
   await deploy(page, 'both');
   await kept(page, '"names":["both"]');
   const second = await context.newPage();
-  await second.goto('index.html');
+  // Over a map with workloads the offer is only a notice.
+  await second.goto('index.html?shop&view=map');
+  await expect(offer(second)).toContainText(like('clusters.offer', { name: 'both' }));
   await button(offer(second), say('clusters.open')).click();
   await deploy(second, 'second');
   await deploy(page, 'first');
@@ -102,8 +104,10 @@ test('two tabs that open one cluster go on with one each, until everything is de
 test('a worker that dies is started again from the kept run', async ({ page }) => {
   await page.goto('index.html?seed=3');
   await deploy(page, 'web');
+  await commandLine(page).fill('kubectl get po');
   await page.workers()[0]?.evaluate(() => void setTimeout(close));
   await expect(page.getByText(say('runs.restarted'))).toBeVisible();
+  await expect(commandLine(page)).toHaveValue('kubectl get po');
   await expectDeployments(page, ['web']);
 });
 

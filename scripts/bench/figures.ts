@@ -150,6 +150,7 @@ export const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-lesson': { unit: 'ms', target: 1000 },
   'page-open-run': { unit: 'times as long as an empty run', target: 1.7 },
   'page-lab-next': { unit: 'times as long as an empty lab', target: 1.5 },
+  'page-reopen': { unit: 'ms', target: 3000 },
   'page-click': { unit: 'ms', target: 100 },
   'page-click-story': { unit: 'ms', target: 500 },
   'page-cause': { unit: 'ms', target: 300 },

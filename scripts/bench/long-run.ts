@@ -2,33 +2,13 @@
 import '../../src/engine/index.ts';
 import type { FromWorker, ToWorker } from '../../src/model/channel/messages.ts';
 import type { Query, QueryAnswers } from '../../src/model/channel/query.ts';
-import type { Act } from '../../src/model/protocol/act.ts';
 import { DEFAULT_CLUSTER } from '../../src/model/runs/run-start.ts';
 import { readRun } from '../../src/runs/file/run-file.ts';
 import { Host } from '../../src/worker/host.ts';
 import type { Measured, OwnUnit } from './figures.ts';
-
-const MINUTES = Number(process.env.MINUTES ?? 100);
-const ACTION_EVERY_MS = 40_000;
-const ACTIONS = (MINUTES * 60_000) / ACTION_EVERY_MS;
+import { ACTION_EVERY_MS, ACTIONS, actionOf } from './long-session.mjs';
 
 const PAUSED = { playing: false, speed: 'story' } as const;
-
-const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
-
-/** One round of what a reader does. Undefined is Undo. */
-const roundOf = (app: string): (Act | undefined)[] => [
-  typed(`kubectl create deployment ${app} --image=nginx:1.27 --replicas=3`),
-  typed(`kubectl expose deployment ${app} --port=80`),
-  typed(`kubectl set image deployment/${app} nginx=nginx:1.28`),
-  typed('kubectl get pods -o wide'),
-  typed('kubectl rollout restart deployment shop'),
-  { act: 'inject', fault: { kind: 'node-reboot', target: 'kind-worker2' } },
-  typed(`kubectl scale deployment ${app} --replicas=6`),
-  undefined,
-  typed(`kubectl delete pod -l app=${app} --wait=false`),
-  typed(`kubectl delete deployment,service ${app}`),
-];
 
 /** A host that measures its work with the real clock, and never waits for a timer. */
 class Worker {
@@ -63,8 +43,7 @@ export function longRun(): Measured {
   worker.send({ type: 'create', options: DEFAULT_CLUSTER, hasShop: true, ...PAUSED });
   worker.send({ type: 'freePlay', isOn: true, isBrisk: true });
   for (let done = 1; done <= ACTIONS; done++) {
-    const input = roundOf(`app-${Math.floor((done - 1) / 10)}`)[(done - 1) % 10];
-    worker.send(input ? { type: 'input', id: done, input, joins: false } : { type: 'undo' }, { type: 'pause' });
+    worker.send(actionOf(done), { type: 'pause' });
     while (worker.ask({ ask: 'lastAnswer' })?.isDone === false);
     worker.send({ type: 'advance', ms: ACTION_EVERY_MS });
     if (done % Math.round(ACTIONS / 5) === 0)

@@ -14,6 +14,7 @@ import { nextPageOfLab } from './lab.mjs';
 import { framesOfMap } from './map.mjs';
 import { openingOfRun } from './opening.mjs';
 import { OVERLOADED_VIEWS, openOverloaded } from './overload.mjs';
+import { reopening } from './reopen.mjs';
 import { costOfRequests } from './requests.mjs';
 import { timesOfStart, usageOf, usageWithTraffic } from './start.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pullPlug, SLOWER } from './visits.mjs';
@@ -26,6 +27,7 @@ const FIGURES = {
   'page-lesson': (page) => lessonOpening(page, base),
   'page-open-run': (page) => openingOfRun(page, base),
   'page-lab-next': (page) => nextPageOfLab(page, base),
+  'page-reopen': async () => reopening(await pageOnline(), base),
   'page-click': async () => (await timesOfClicks(await pageOnline(), base)).acknowledged,
   'page-click-story': async () => (await timesOfClicks(await pageOnline(), base)).story,
   'page-cause': async () => (await timesOfCause(await pageOnline(), base)).cause,

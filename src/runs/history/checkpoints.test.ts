@@ -17,7 +17,8 @@ function objectsIn(values: readonly unknown[]): Set<object> {
   const found = new Set<object>();
   const add = (value: unknown): unknown => typeof value === 'object' && value !== null && found.add(value);
   values.forEach(add);
-  for (const one of found) (one instanceof Map || one instanceof Set ? [...one.values()] : Object.values(one)).forEach(add);
+  for (const one of found)
+    (one instanceof Map || one instanceof Set ? [...one.values()] : Object.values(one)).forEach(add);
   return found;
 }
 
@@ -31,7 +32,10 @@ describe('the memory of a run’s past', () => {
       for (let step = 0; step < 3; step++) history.advanceTo(history.cluster.now + 10_000);
     };
     enter('kubectl create deployment web --image=nginx --replicas=3');
-    const early = { at: history.cluster.now - 1, digest: history.playheadAt(history.cluster.now - 1)?.cluster.digest() };
+    const early = {
+      at: history.cluster.now - 1,
+      digest: history.playheadAt(history.cluster.now - 1)?.cluster.digest(),
+    };
     let undone = { id: 0, digest: '' };
     for (let round = 0; round < 20; round++) {
       enter('kubectl rollout restart deployment web');

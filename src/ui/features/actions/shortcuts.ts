@@ -1,5 +1,5 @@
-import { focusPrompt } from '../../kit/prompt.ts';
 import type { Session } from '../../session/session.ts';
+import { clickEmptyTerminal, typeAtTerminal } from '../terminal/type-ahead.ts';
 import { ACTIONS } from './actions.ts';
 
 /** One listener for all actions with keys; never while the user writes. */
@@ -19,14 +19,17 @@ export function listenToKeys(session: Session, target: Document): () => void {
     const action = ACTIONS.find(
       (candidate) => candidate.keys?.includes(pressed) && candidate.enabled(session, selection),
     );
-    if (isTyping(pressed, event.timeStamp, action !== undefined)) focusPrompt();
+    if (isTyping(pressed, event.timeStamp, action !== undefined)) typeAtTerminal(session, event);
     else if (action !== undefined) {
       event.preventDefault();
       action.run(session, selection);
     }
   };
-  target.addEventListener('keydown', onKeyDown);
-  return () => target.removeEventListener('keydown', onKeyDown);
+  const listening = new AbortController();
+  const { signal } = listening;
+  target.addEventListener('keydown', onKeyDown, { signal });
+  target.addEventListener('click', (event) => clickEmptyTerminal(session, event), { signal });
+  return () => listening.abort();
 }
 
 const NEXT_LETTER_MS = 250;

@@ -5,19 +5,19 @@ import { useSession } from '../../session/context.ts';
 import { keeperOf } from '../runs/keep.ts';
 import { openListed } from '../runs/open-stored.ts';
 import { mayOfferEarlier } from '../runs/reload.ts';
-import { nameOf, whenOf } from './describe.ts';
+import styles from './clusters.module.css';
+import { factsOf, nameOf, whenOf } from './describe.ts';
 import { TEXT } from './text.ts';
+import { toOffer } from './to-offer.ts';
 import { useClusters } from './use-clusters.ts';
 
 const close = (): void => mayOfferEarlier.setState(false, true);
 
 /** Offers the cluster that was used last, until the reader begins to work in this one. Somebody else may have left it. */
-export default function EarlierCluster(): ReactNode {
+export default function EarlierCluster({ isCard }: { readonly isCard: boolean }): ReactNode {
   const session = useSession();
   const [clusters] = useClusters();
-  const last = clusters?.find(
-    ({ id, lesson }) => id !== keeperOf(session).shownId && (lesson === undefined || lesson.isUnsolved),
-  );
+  const last = clusters && toOffer(clusters.filter(({ id }) => id !== keeperOf(session).shownId));
   const hasNone = clusters !== undefined && last === undefined;
   useEffect(() => {
     if (hasNone) close();
@@ -26,17 +26,35 @@ export default function EarlierCluster(): ReactNode {
   if (last === undefined) return null;
   const acts = (
     <>
-      <Button small look="primary" onClick={() => void openListed(session, last)}>
+      <Button small={!isCard} look="primary" onClick={() => void openListed(session, last)}>
         {TEXT.open}
       </Button>
-      <Button small look="plain" onClick={() => session.view.setState({ dialog: 'clusters' })}>
+      <Button small={!isCard} look="plain" onClick={() => session.view.setState({ dialog: 'clusters' })}>
         {TEXT.showAll}
       </Button>
     </>
   );
+  if (!isCard)
+    return (
+      <Notice icon="history" kind="offer" label={TEXT.title} acts={acts} onClose={close}>
+        {TEXT.offer(nameOf(last), whenOf(last))}
+      </Notice>
+    );
   return (
-    <Notice icon="history" kind="offer" label={TEXT.title} acts={acts} onClose={close}>
-      {TEXT.offer(nameOf(last), whenOf(last))}
-    </Notice>
+    <div className={styles.veil}>
+      <section className={styles.card} aria-label={TEXT.title}>
+        <h2>{TEXT.goOn}</h2>
+        <div className={styles.about}>
+          <b>{nameOf(last)}</b>
+          <span className={styles.facts}>
+            {[whenOf(last), ...factsOf(last)].map((fact) => (
+              <span key={fact}>{fact}</span>
+            ))}
+          </span>
+        </div>
+        <div className={styles.acts}>{acts}</div>
+        <Button className={styles.close} small look="plain" icon="close" label={TEXT.close} onClick={close} />
+      </section>
+    </div>
   );
 }

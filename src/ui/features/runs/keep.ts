@@ -9,6 +9,7 @@ import { type Drafts, draftsStore, hasDrafts, readDrafts } from '../../session/d
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
+import { restoreUnsent, unsentNow } from '../../session/typed.ts';
 import { clusterOfReleased, newId } from './clusters.ts';
 import { contentsOf } from './contents.ts';
 import { forgetPointers, pointTo, repoint } from './kept.ts';
@@ -123,6 +124,7 @@ export class Keeper {
       if (!isShown || loadedRun !== session.mirror.run) return 'notShown';
       if (summary.isOwn) markOwnFrom(session, session.mirror.run);
       this.#showDrafts(readDrafts(moment.drafts));
+      restoreUnsent(session, cluster.unsent);
       const entry = this.#begin(session.mirror.run, summary.isOwn, released ? undefined : { id, storage });
       entry.newest = cluster;
       return 'shown';
@@ -161,9 +163,10 @@ export class Keeper {
     const { run, address, moment, contents, isOfAddress } = taken;
     this.#taken = taken;
     const { lesson } = contents;
+    const unsent = unsentNow(this.#session);
     let entry = this.#entry;
     if (entry === undefined || entry.run < run) {
-      if (isOfAddress && moment.drafts === undefined) {
+      if (isOfAddress && moment.drafts === undefined && unsent === undefined) {
         if (!this.#hasTriedToOpen) forgetPointers((pointer) => pointer.address === address);
         return;
       }
@@ -172,7 +175,7 @@ export class Keeper {
       entry = this.#begin(run, isOwnRun(this.#session, run));
     }
     if (entry.run !== run) return;
-    entry.newest = storedCluster(moment, entry.isOwn, contents);
+    entry.newest = storedCluster(moment, entry.isOwn, contents, unsent);
     if (isUrgent && moment.inputs.length >= WORTH_KEEPING) void isPersistent();
     if (isUrgent) entry.storage.saveAtOnce(entry.newest);
     pointTo({ address, id: entry.id, isResumed: lesson?.isUnsolved }, lesson === undefined);
@@ -213,7 +216,7 @@ export class Keeper {
     return session.source.query({ ask: 'resumePoint', record: { ...session.mirror.record, messages: [] } });
   }
 
-  /** The engine may have no time left to answer, but the editor's text is known here. */
+  /** The engine may have no time left to answer, but what the reader has written is known here. */
   #saveAtOnce(): void {
     const session = this.#session;
     const taken = this.#taken;
@@ -222,8 +225,10 @@ export class Keeper {
     const entry = this.#entry;
     if (entry?.newest === undefined) return;
     const { moment, summary } = entry.newest;
-    const now = entry.run === session.mirror.run ? { drafts: draftsNow(session) } : {};
-    entry.newest = storedCluster({ ...moment, ...now }, entry.isOwn, summary);
+    const isShown = entry.run === session.mirror.run;
+    const drafts = isShown ? draftsNow(session) : moment.drafts;
+    const unsent = isShown ? unsentNow(session) : entry.newest.unsent;
+    entry.newest = storedCluster({ ...moment, drafts }, entry.isOwn, summary, unsent);
     entry.storage.saveAtOnce(entry.newest);
   }
 
@@ -242,6 +247,6 @@ function save({ saver }: Entry, cluster: StoredCluster): void {
   void saver.save(
     cluster,
     acts,
-    JSON.stringify([name, names, results, shown, sight, drafts, cluster.summary.workloads]),
+    JSON.stringify([name, names, results, shown, sight, drafts, cluster.unsent, cluster.summary.workloads]),
   );
 }

@@ -15,6 +15,7 @@ import { keepRowOrder, rowOrderOf } from '../../session/row-order.ts';
 import type { Session } from '../../session/session.ts';
 import { mayShare, SHARE, sharing } from '../../session/sharing.ts';
 import { tell } from '../../session/story.ts';
+import { unsentStore } from '../../session/typed.ts';
 import { openView, select, setChoice } from '../../session/view.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 import { TEXT } from './text.ts';
@@ -152,6 +153,7 @@ export function follow<Taken>(
     ...[guideStore(session), session.view, session.camera, session.past, draftsStore(session)].map((store) =>
       store.subscribe(changed),
     ),
+    unsentStore(session).subscribe(changed),
     session.playback.subscribe(played),
     session.mirror.subscribe('marks', () => {
       changed();

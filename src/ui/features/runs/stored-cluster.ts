@@ -2,6 +2,7 @@
 import type { RunInput } from '../../../model/runs/run.ts';
 import { readJson } from '../../../model/text/read-json.ts';
 import type { WorkFormat } from '../../kit/storage/work-storage.ts';
+import type { Unsent } from '../../session/typed.ts';
 import type { Moment } from './read.ts';
 
 export interface StoredCluster {
@@ -10,6 +11,8 @@ export interface StoredCluster {
   readonly summary: Summary;
   /** As a saved file has it. */
   readonly moment: Moment;
+  /** It stands beside the moment, so that no file gets it. */
+  readonly unsent?: Unsent | undefined;
 }
 
 /** What the list of clusters shows, and what a file must not be able to claim. */
@@ -36,7 +39,7 @@ export interface Contents {
   readonly page?: string | undefined;
 }
 
-export function storedCluster(moment: Moment, isOwn: boolean, contents: Contents): StoredCluster {
+export function storedCluster(moment: Moment, isOwn: boolean, contents: Contents, unsent?: Unsent): StoredCluster {
   const { inputs, until, branches, drafts, setUp } = moment;
   const summary: Summary = {
     ...contents,
@@ -47,7 +50,7 @@ export function storedCluster(moment: Moment, isOwn: boolean, contents: Contents
     drafts: drafts?.tabs.filter(({ isUntouched }) => !isUntouched).length ?? 0,
     ageMs: until.at,
   };
-  return { format: 'orrery-cluster', version: 1, summary, moment };
+  return { format: 'orrery-cluster', version: 1, summary, moment, unsent };
 }
 
 /** A cluster without the first inputs of its run, which are stored already. */

@@ -2,13 +2,13 @@ import type { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
+import { unsentStore } from '../../session/typed.ts';
 import { Code, CodeBar } from '../editor/Code.tsx';
 import { kindOfFile } from '../editor/file-kinds.ts';
 import { markLines } from '../editor/marked-lines.ts';
 import { scrollToLineAt } from '../editor/scroll.ts';
 import styles from './Terminal.module.css';
 import { TEXT } from './text.ts';
-import { draftsOf } from './typed.ts';
 
 interface FileEditorProps {
   /** Names its draft. */
@@ -32,11 +32,17 @@ export default function FileEditor({ id, path, text, marked, onLeave }: FileEdit
     latest.current = onLeave;
   });
   const buffer = useMemo(() => {
-    const drafts = draftsOf(session);
+    const unsent = unsentStore(session);
     const of = `${path}\n${text}`;
-    let written = drafts.get(id)?.of === of ? (drafts.get(id)?.text ?? text) : text;
+    const read = (): string => {
+      const draft = unsent.getState().editors[id];
+      return draft?.of === of ? draft.text : text;
+    };
+    let written = read();
+    let hasLeft = false;
     const leave = (saved?: string): void => {
-      drafts.delete(id);
+      hasLeft = true;
+      unsent.setState(({ editors }) => void delete editors[id]);
       latest.current(saved);
     };
     // As vi does, it ends the last line.
@@ -47,8 +53,15 @@ export default function FileEditor({ id, path, text, marked, onLeave }: FileEdit
       read: () => written,
       write(typed: string): void {
         written = typed;
-        drafts.set(id, { of, text: typed });
+        unsent.setState(({ editors }) => ({ editors: { ...editors, [id]: { of, text: typed } } }));
       },
+      // A stored draft may come back after the editor has opened.
+      subscribe: (listener: () => void) =>
+        unsent.subscribe(() => {
+          if (hasLeft || read() === written) return;
+          written = read();
+          listener();
+        }),
       save,
       apply: save,
       leave,

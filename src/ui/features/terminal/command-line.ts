@@ -1,9 +1,9 @@
 import { isPlaceholder } from '../../kit/task-words.ts';
 import type { Session } from '../../session/session.ts';
+import { historyOf, remember, unsentStore } from '../../session/typed.ts';
 import type { Screen } from './screen.ts';
 import { terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
-import { remember, typedOf } from './typed.ts';
 
 const MOST_PASTED = 1_000_000;
 const MOST_OFFERS = 40;
@@ -61,11 +61,14 @@ export class CommandLine {
       this.press(event);
       return false;
     });
-    this.set(typedOf(session).unsent);
+    const unsent = unsentStore(session);
+    this.set(unsent.getState().command);
+    // A stored command comes back only when its cluster has been opened.
+    const stop = unsent.subscribe(({ command }) => command === input.value || this.set(command));
+    signal.addEventListener('abort', stop);
   }
 
   close(): void {
-    typedOf(this.session).unsent = this.input.value;
     this.listening.abort();
   }
 
@@ -92,6 +95,7 @@ export class CommandLine {
   /** Takes keys that were pressed elsewhere. Each line feed enters its line. */
   typeText(text: string): void {
     if (text === '') return;
+    remember(this.session, [this.input.value]);
     for (const [i, line] of text.split('\n').entries()) {
       if (i > 0) this.enter();
       this.set(line, '');
@@ -131,6 +135,8 @@ export class CommandLine {
     const hasFocus = document.activeElement === input;
     this.screen.show({ text: input.value, caret: this.before.length, hasFocus, hint: TEXT.hint, note });
     this.onEdit?.(this.before);
+    const unsent = unsentStore(this.session);
+    if (unsent.getState().command !== input.value) unsent.setState({ command: input.value });
   }
 
   private press(event: KeyboardEvent): void {
@@ -156,17 +162,17 @@ export class CommandLine {
 
   private recall(back: number): void {
     if (this.back === 0) this.newLine = this.input.value;
-    this.back = Math.min(typedOf(this.session).history.length, Math.max(0, back));
-    this.set(typedOf(this.session).history[typedOf(this.session).history.length - this.back] ?? this.newLine);
+    this.back = Math.min(historyOf(this.session).length, Math.max(0, back));
+    this.set(historyOf(this.session)[historyOf(this.session).length - this.back] ?? this.newLine);
   }
 
   /** Goes back to the next line that has in it what was typed. */
   private search(): void {
     const wanted = this.back === 0 ? this.input.value : this.newLine;
-    const at = typedOf(this.session)
-      .history.slice(0, typedOf(this.session).history.length - this.back)
+    const at = historyOf(this.session)
+      .slice(0, historyOf(this.session).length - this.back)
       .findLastIndex((line) => line.includes(wanted));
-    if (at >= 0) this.recall(typedOf(this.session).history.length - at);
+    if (at >= 0) this.recall(historyOf(this.session).length - at);
   }
 
   /** Of several lines all run but the last, which waits for Enter. */

@@ -1,9 +1,24 @@
+/**
+ * The terminal's code arrives after its pane is drawn. What is typed until then is meant for it, and must neither be lost
+ * nor be taken for the page's shortcuts.
+ */
 import { focusPrompt } from '../../kit/prompt.ts';
 import { showTool } from '../../session/dock.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 
 const PROMPT = '[data-prompt]';
+/** The pane below its header. */
+const PANE = '[data-tool="terminal"] [data-dark]';
+
+interface TypedAhead {
+  text: string;
+  /** A prompt has been shown, so the next one needs no download. */
+  hasArrived: boolean;
+  listening?: AbortController;
+}
+
+const typedAheadOf = perSession((): TypedAhead => ({ text: '', hasArrived: false }));
 
 /** Shows the terminal, and gives its prompt the keyboard. */
 export function openTerminal(session: Session): void {
@@ -12,42 +27,55 @@ export function openTerminal(session: Session): void {
   focusPrompt();
 }
 
-/**
- * A terminal that has just been opened may need a moment to appear. What is typed until then is meant for it, and must
- * not be taken for the page's shortcuts.
- */
-function keepKeysForTerminal(session: Session): void {
-  if (document.querySelector(PROMPT)) return;
-  const listening = new AbortController();
-  const options = { capture: true, signal: listening.signal };
-  let typed = '';
-  const hear = (event: KeyboardEvent): void => {
-    const { key } = event;
-    if (key === 'Escape') listening.abort();
-    if (event.ctrlKey || event.metaKey) return;
-    if (key === 'Backspace') typed = typed.replace(/[^\n]$/, '');
-    else if (key === 'Enter') typed += '\n';
-    else if (key.length === 1) typed += key;
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  const handOver = ({ target }: Event): void => {
-    if (!(target instanceof Element)) return;
-    listening.abort();
-    if (target.matches(PROMPT) && typed !== '') typedAheadOf(session).text = typed;
-  };
-  addEventListener('keydown', hear, options);
-  addEventListener('focusin', handOver, options);
-  addEventListener('pointerdown', () => listening.abort(), options);
+/** Gives the keyboard, and with it this key, to the terminal that is in sight. */
+export function typeAtTerminal(session: Session, event: KeyboardEvent): void {
+  if (typedAheadOf(session).hasArrived || !document.querySelector(PANE)) focusPrompt();
+  else {
+    openTerminal(session);
+    keepKey(typedAheadOf(session), event);
+  }
 }
 
-const typedAheadOf = perSession(() => ({ text: '' }));
+/** A click into the pane that is still empty counts as one on its prompt. */
+export function clickEmptyTerminal(session: Session, { target }: MouseEvent): void {
+  if (!typedAheadOf(session).hasArrived && target instanceof Element && target.closest(PANE)) openTerminal(session);
+}
 
-/** What was typed before the prompt got the focus. It is handed out once. */
+/** What was typed before the prompt appeared. It is handed out once. */
 export function takeTypedAhead(session: Session): string {
-  const kept = typedAheadOf(session);
-  const { text } = kept;
-  kept.text = '';
+  const ahead = typedAheadOf(session);
+  const { text } = ahead;
+  ahead.listening?.abort();
+  ahead.text = '';
+  ahead.hasArrived = true;
   return text;
+}
+
+/** Listens until the prompt appears, or the reader goes elsewhere. Only Escape takes back what was typed. */
+function keepKeysForTerminal(session: Session): void {
+  if (document.querySelector(PROMPT)) return;
+  const ahead = typedAheadOf(session);
+  ahead.listening?.abort();
+  const listening = new AbortController();
+  ahead.listening = listening;
+  const options = { capture: true, signal: listening.signal };
+  const hear = (event: KeyboardEvent): void => {
+    keepKey(ahead, event);
+    if (event.key !== 'Escape') return;
+    ahead.text = '';
+    listening.abort();
+  };
+  addEventListener('keydown', hear, options);
+  for (const type of ['focusin', 'pointerdown']) addEventListener(type, () => listening.abort(), options);
+}
+
+function keepKey(ahead: TypedAhead, event: KeyboardEvent): void {
+  const { key } = event;
+  if (event.ctrlKey || event.metaKey) return;
+  if (key === 'Backspace') ahead.text = ahead.text.replace(/[^\n]$/, '');
+  else if (key === 'Enter') ahead.text += '\n';
+  else if (key.length === 1) ahead.text += key;
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
 }

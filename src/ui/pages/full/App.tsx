@@ -32,6 +32,7 @@ import { BottomBar } from './bars/BottomBar.tsx';
 import { TopBar } from './bars/TopBar.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { closeDetails, useShowsDetails } from './parts/details.ts';
+import { Earlier } from './parts/Earlier.tsx';
 import { EndsDifferently, Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
 import { useSelectionMenu } from './parts/use-selection-menu.tsx';
@@ -232,6 +233,7 @@ function Stage() {
         )}
         <Boundary isFloating>{picture && <LinkPicture drawing={picture} />}</Boundary>
       </Late>
+      <Earlier place="stage" />
     </div>
   );
 }

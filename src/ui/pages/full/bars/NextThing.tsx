@@ -9,10 +9,9 @@ import {
   useState,
 } from 'react';
 import { useStore } from 'zustand';
-import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
 import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { hasOwn } from '../../../features/free-play/add-items.ts';
 import { Beginning } from '../../../features/free-play/Suggestion.tsx';
+import { useHasNoWorkloads } from '../../../features/free-play/use-has-no-workloads.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { STORY_TEXT } from '../../../kit/story-text.ts';
 import { useFadeIn } from '../../../kit/use-fade-in.ts';
@@ -86,7 +85,7 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
 
 function SomethingToTry(): ReactNode {
   const session = useSession();
-  const isEmpty = useMirror('frame', () => !hasOwn(session, [...WORKLOAD_KINDS, 'Pod']));
+  const isEmpty = useHasNoWorkloads();
   const isRunning = useMirror('place', () => session.mirror.run > 0);
   const hasFaults = useFaults().length > 0;
   if (isEmpty && !hasFaults) return <Beginning />;

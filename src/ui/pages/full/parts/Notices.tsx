@@ -1,21 +1,19 @@
-import { lazy, type ReactNode, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
-import { mayOfferEarlier } from '../../../features/runs/reload.ts';
 import { saveRun } from '../../../features/runs/runs.ts';
 import { copyRun } from '../../../features/share/link.ts';
 import { Button } from '../../../kit/Button.tsx';
-import { Boundary, ReloadButton } from '../../../kit/failures/Boundary.tsx';
+import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Notice } from '../../../kit/Notice.tsx';
 import { NoticeArea } from '../../../kit/NoticeArea.tsx';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { removalsIn } from '../../../session/old-runs.ts';
 import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
+import { Earlier } from './Earlier.tsx';
 import styles from './Notices.module.css';
 import { TEXT } from './text.ts';
-
-const EarlierCluster = lazy(() => import('../../../features/clusters/EarlierCluster.tsx'));
 
 interface NoticesProps {
   readonly addressProblems: readonly string[];
@@ -38,7 +36,7 @@ export function Notices({ addressProblems, isFloating, children }: NoticesProps)
       <Fallback />
       <Refused />
       <Said />
-      <Earlier />
+      <Earlier place="notices" />
       {children}
     </>
   );
@@ -224,18 +222,6 @@ function Refused() {
     <Notice icon="warning" kind="problem" onClose={() => session.view.setState({ refusal: null })}>
       {TEXT.refused(refusal.act, refusal.message)}
     </Notice>
-  );
-}
-
-/** An audience has no use for it. */
-function Earlier() {
-  const mayOffer = useStore(mayOfferEarlier);
-  const isPresenting = useView((state) => state.presenting);
-  if (!mayOffer || isPresenting) return null;
-  return (
-    <Boundary isFloating>
-      <EarlierCluster />
-    </Boundary>
   );
 }
 
