@@ -116,6 +116,9 @@ test('a long run of free play reopens from its snapshot, and can still be undone
   page,
 }) => {
   await page.goto('index.html?seed=3&shop&view=map');
+  await expect(commandLine(page)).toBeVisible();
+  // The story of an action near the beginning would be replayed from there.
+  await advance(page, 150);
   await deployWeb(page);
   // A run gets a snapshot once its replay would be slow, which depends on the machine.
   await expect(async () => {
