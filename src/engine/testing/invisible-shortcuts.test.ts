@@ -400,6 +400,24 @@ describe('a cluster that has been quiet', () => {
     }
   });
 
+  it("does not take the version of another kind's list for that of a later list of Leases", () => {
+    for (const seconds of [11, 15, 25]) {
+      const cluster = (quiet[0] as SimulatedCluster).fork();
+      const { metadata } = cluster.request({ method: 'GET', path: PODS }).body as KubernetesObject;
+      cluster.advance(seconds * 1000);
+      const versions = [metadata.resourceVersion as string, VERSIONS.list(cluster)];
+      const codes = versions.map((resourceVersion) => {
+        const seen: unknown[] = [];
+        cluster.watch({ method: 'GET', path: LEASES, query: { resourceVersion } }, ({ object }) =>
+          seen.push(Object(object).code),
+        );
+        cluster.advance(100);
+        return seen.filter(Boolean);
+      });
+      expect(codes).toEqual([[410], []]);
+    }
+  });
+
   it('lets a watch of all Leases go on from their list, and then skips no renewal', () => {
     const counts = quiet.map((original) => {
       const cluster = original.fork();

@@ -3,6 +3,7 @@ import { noteRead, noteWatch } from '../../../api/shortcuts/readers.ts';
 import type { Effect } from '../../../kernel/types.ts';
 import type { Handling } from '../server.ts';
 import { writeDeferredEvents } from './deferred-events.ts';
+import { advanceRevision } from './list-revision.ts';
 
 /** Kubernetes' own components, whose writes cannot make a heartbeat fail. */
 const COMPONENT = /^system:(node:|kube-|apiserver|bootstrap:|serviceaccount:kube-system:)/;
@@ -25,7 +26,8 @@ export function endShortcuts(handling: Handling): Effect[] | undefined {
     if (!isOwnLease(handling)) noteRead(env, info.resource.kind);
     if (request.method !== 'GET') noteWrite(handling);
   }
-  return attempt === 0 ? writeDeferredEvents(handling) : undefined;
+  if (attempt > 0) return undefined;
+  return writeDeferredEvents(handling) ?? (isOfInformer ? undefined : advanceRevision(handling));
 }
 
 /** An app's Lease, whose renewals are never skipped. */
