@@ -5,18 +5,18 @@ import type { Lesson } from './lesson.ts';
 
 export function withStrictConditions(lesson: Lesson): Lesson {
   const marked = <One extends Exercise>(exercise: One): One =>
-    withUntil(exercise, (condition) =>
-      needsStrict(condition, exercise) ? { strict: true, ...condition } : withoutFailedCommands(condition),
-    );
+    withUntil(exercise, (condition) => strictly(condition, exercise));
   return { ...lesson, stops: lesson.stops.map((stop) => withExercises(stop, marked)) };
 }
 
-/** A command that fails earns nothing, also as one of several ways. One that is forbidden counts even if it fails. */
-function withoutFailedCommands(condition: Condition): Condition {
+/** Each of several ways is as strict as it would be alone. */
+function strictly(condition: Condition, exercise: Exercise): Condition {
   const changed = (way: Conditions): Conditions =>
-    Array.isArray(way) ? way.map(withoutFailedCommands) : withoutFailedCommands(way as Condition);
+    Array.isArray(way) ? way.map((one) => strictly(one, exercise)) : strictly(way as Condition, exercise);
   if (condition.any) return { ...condition, any: condition.any.map(changed) };
-  return condition.ran === undefined || condition.count === 0 ? condition : { strict: true, ...condition };
+  // A command that fails earns nothing. One that is forbidden counts even if it fails.
+  const isCommand = condition.ran !== undefined && condition.count !== 0;
+  return isCommand || needsStrict(condition, exercise) ? { strict: true, ...condition } : condition;
 }
 
 /** A template that a paused Deployment does not run is no repair. What is only printed counts if that is the solution. */

@@ -220,6 +220,17 @@ it.each(
   expect([earns(lazy), earns(unusual)]).toEqual([false, true]);
 });
 
+it('each way inside `any` is as strict as it would be alone', () => {
+  const image = { objects: 'Deployment/web', where: { 'spec.template.spec.containers.0.image': 'nginx:1.28' } };
+  const task = { text: 'Update web.', solution: ['kubectl set image deploy/web nginx=nginx:1.28'] };
+  const prepare = ['kubectl create deployment web --image=nginx:1.27'];
+  const tasks = [{ ...task, until: { any: [{ output: 'is up to date' }, [image]] } }];
+  const stop = entered(lessonWith({ prepare, tasks }));
+  expect(outcomeOf(stop, 'echo is up to date')).not.toBe('passes');
+  expect(outcomeOf(stop, 'sleep 9; kubectl rollout pause deploy/web', ...task.solution)).not.toBe('passes');
+  expect(outcomeOf(stop, ...task.solution)).toBe('passes');
+});
+
 it('a refused goal gives the reason that fits, if it has one', () => {
   const [start, stopData] = entered(builtIn('challenges/missing-piece'));
   const streakAfter = (...steps: Step[]) => {

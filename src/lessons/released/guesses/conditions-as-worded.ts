@@ -1,7 +1,7 @@
 /** Format 1 reads the conditions of an exercise as its text seems to mean them. */
 
 import { stringsIn } from '../../../model/api/unvalidated.ts';
-import type { Condition } from '../../../model/steps/conditions.ts';
+import type { Condition, Conditions } from '../../../model/steps/conditions.ts';
 import type { Files, Step } from '../../../model/steps/steps.ts';
 import { type Exercise, withExercises, withUntil } from '../../format/exercises.ts';
 import type { Lesson } from '../../format/lesson.ts';
@@ -17,11 +17,19 @@ export function withConditionsAsWorded(lesson: Lesson): Lesson {
     // A text that does not name the means leaves it to the reader how a node is closed.
     if (condition.where?.['spec.unschedulable'] === true && condition.count !== 0)
       return /cordon|drain|unschedulable/i.test(text) ? condition : { strict: true, ...condition };
+    if (condition.any && mayPause) return withTemplatesAsWritten(condition);
     if (isOnTemplate(condition)) return mayPause ? { strict: false, ...condition } : condition;
     return withPort(condition, text, solution, files);
   };
   const read = <One extends Exercise>(one: One): One => withUntil(one, (condition) => asWorded(condition, one));
   return { ...lesson, stops: stops.map((stop) => withExercises(stop, read)) };
+}
+
+function withTemplatesAsWritten(condition: Condition): Condition {
+  const changed = (way: Conditions): Conditions =>
+    Array.isArray(way) ? way.map(withTemplatesAsWritten) : withTemplatesAsWritten(way as Condition);
+  if (condition.any) return { ...condition, any: condition.any.map(changed) };
+  return isOnTemplate(condition) ? { strict: false, ...condition } : condition;
 }
 
 /** A Service has to answer at the port that the solution gives it, if the text names that port and no other. */
