@@ -33,10 +33,17 @@ export interface Renamed {
 
 /** Any plain data, with the hashes that it has in the shared run. */
 export function withNewHashes<Value>(value: Value, renamed: readonly Renamed[] = []): Value {
-  if (renamed.length === 0 || value === undefined) return value;
+  if (renamed.length === 0) return value;
   const hashes = new Map(renamed.map(({ was, is }) => [was, is]));
   const anyOld = new RegExp(`(?<![a-z\\d])(${[...hashes.keys()].join('|')})(?![a-z\\d])`, 'g');
-  return JSON.parse(JSON.stringify(value).replace(anyOld, (was) => hashes.get(was) ?? was));
+  const inText = (text: string): string => text.replace(anyOld, (was) => hashes.get(was) ?? was);
+  const changed = (one: unknown): unknown => {
+    if (typeof one === 'string') return inText(one);
+    if (typeof one !== 'object' || one === null) return one;
+    if (Array.isArray(one)) return one.map(changed);
+    return Object.fromEntries(Object.entries(one).map(([key, inner]) => [inText(key), changed(inner)]));
+  };
+  return changed(value) as Value;
 }
 
 export interface Changes extends Pick<LoadReport, 'differences' | 'missed'> {

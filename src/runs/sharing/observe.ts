@@ -40,6 +40,8 @@ export interface Observation {
   readonly checkpoints: readonly Checkpoint[];
   /** The keys of the objects that are named after a hash. */
   readonly hashed: readonly string[];
+  /** The share of the users' requests that were served, from 0 to 1. Absent if the run was not followed to its end. */
+  readonly served: number | undefined;
 }
 
 interface Checkpoint {
@@ -94,7 +96,9 @@ export function observe(run: Replayed, known: readonly Observation[] = []): Obse
     // A run that stops the engine is the one that a report is about. What it has done until then is known.
     stopIfPartMissed();
   }
-  return { run, seen, checkpoints, hashed: hashedObjectsOf(cluster) };
+  const { sent, answered } = cluster.usersTotal();
+  const served = cluster.now < run.until.at ? undefined : sent > 0 ? answered / sent : 1;
+  return { run, seen, checkpoints, hashed: hashedObjectsOf(cluster), served };
 }
 
 const isSame = (one: unknown, other: unknown): boolean =>

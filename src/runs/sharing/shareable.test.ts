@@ -196,3 +196,13 @@ describe('names', () => {
     expect(placesIn(open(run).player)).toEqual(placesIn(player));
   });
 });
+
+it.each([
+  [[create('$(echo -n Tr0ub4dor | sha256sum | cut -c1-20)')]],
+  [["WORD='Tr0ub4dor'", 'echo unrelated | cat', create('$(echo $WORD | rev)')]],
+])('replaces what a command transforms on its way to a Secret: %j', (lines) => {
+  const { run, replaced, others } = shared(played(lines));
+  expect([replaced, others]).toEqual([[{ is: 'secret', name: 'db' }], []]);
+  expect(contentOf(run)).not.toContain('Tr0ub4dor');
+  expect(contentOf(run).includes('unrelated')).toBe(lines.length > 1);
+});

@@ -61,7 +61,9 @@ export function shareable({ run: given, published, isLive }: ShareRequest, known
   const safe = withNewHashes(having(standIns.inputs), renamed);
   if (isLive) return { ...found, run: safe, withSecrets: having(inputs) };
 
-  const before = replay(having(inputs));
+  // A replay of a long run takes seconds, so the original gets none if its outcome is known.
+  const isKnown = !lacksFiles && run.ending !== undefined && observation.served !== undefined;
+  const before: Replay = isKnown ? { run, served: observation.served } : replay(having(inputs));
   const baseline = { ending: run.ending ?? before.run.ending };
   const after = found.replaced.length === 0 ? before : replay({ ...safe, ...baseline });
   return { ...found, run: after.run, withSecrets: before.run, changes: changesOf(before, after) };

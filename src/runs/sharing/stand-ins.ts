@@ -18,6 +18,11 @@ type Arrival = Extract<Seen, { is: 'value' }>;
 /** Each replays a part of the run. What is left untried is listed among the other occurrences. */
 const MOST_EXPERIMENTS = 80;
 const MOST_OTHERS = 30;
+/** So many of the latest texts that a shell was given are tried for each value that comes from none of them literally. */
+const MOST_TRANSFORMED = 4;
+/** The word that is piped into a command, or put into a variable. */
+const GIVEN_TO_COMMAND =
+  /(?:\b(?:echo|printf) +(?:-\w+ +|['"]?%s['"]? +)*(?=[^\n;|]*\|)|<<< *|(?:^|; *|export )\w+=)['"]?((?<=')[^'\n]{4,}|(?<=")[^"$`\n]{4,}|[^\s'"|;$&()`%-][^\s'"|;$&()`]{3,})/dgm;
 const MARKER = 'probe7x3q';
 /** What stands before a known value where it is used to log in. This never makes a value known. */
 const AS_CREDENTIAL =
@@ -135,8 +140,8 @@ export class StandIns {
         .filter((word) => !piece.includes(`${word}=`))
         .sort((one, other) => other.length - one.length)
         .filter((word) => this.trace(word, holding, rest));
-      if (traced.length === 0 && !piece.includes(STAND_IN))
-        for (const { secret } of holding) this.ofUnknownOrigin.add(secret);
+      if (traced.length > 0 || piece.includes(STAND_IN) || this.traceTransformed(holding, rest)) continue;
+      for (const { secret } of holding) this.ofUnknownOrigin.add(secret);
     }
   }
 
@@ -159,6 +164,28 @@ export class StandIns {
       open = open.filter((arrival) => !hits.map(idOf).includes(idOf(arrival)));
     }
     return open.length < arrivals.length;
+  }
+
+  /** A command such as `sha256sum` lets no mark through. What it was given feeds the Secret if a mark there changes the value. */
+  private traceTransformed(arrivals: readonly Arrival[], base: Observation): boolean {
+    const last = arrivals.at(-1);
+    if (last === undefined) return false;
+    const sites = this.texts
+      .filter(({ fields, encodedAt }) => !encodedAt && this.original[fields[0]?.input ?? -1]?.input.act === 'type')
+      .flatMap((of) => groupsIn({ of, start: 0, end: of.text.length }, GIVEN_TO_COMMAND))
+      .filter((site) => inputAt(site) < last.entered && this.isOwn(textAt(site)) && !isStandIn(textAt(site)));
+    for (const site of sites.toReversed().slice(0, MOST_TRANSFORMED)) {
+      if (this.experiments++ >= MOST_EXPERIMENTS) break;
+      const marked = rewritten(this.original, [...this.edits, { ...site, by: MARKER }]);
+      const until = { at: last.at, after: 0 };
+      const result = observe({ ...base.run, inputs: marked.slice(0, last.entered), until }, [base]);
+      if (seenAs(result, 'name').some(({ text }) => text.includes(MARKER))) continue;
+      const now = seenAs(result, 'value').findLast(({ secret, key }) => secret === last.secret && key === last.key);
+      if (now === undefined || now.entered !== last.entered || now.text === last.text) continue;
+      this.replace(textAt(site), [site], { is: 'secret', name: last.secret }, textAt(site));
+      return true;
+    }
+    return false;
   }
 
   /** Replaces these sites, and those at which the piece cannot mean anything else. */

@@ -15,6 +15,9 @@ const MOST_CHANGES = 5;
 export default function SecretsDialog({ about, isForClass, answer }: ShareQuestion): ReactNode {
   const [isIncluded, setIncluded] = useState(false);
   const { replaced, others, inArchives, renamed, changes } = about;
+  // A Secret with some of its values in an archive must not be listed as safe.
+  const named = replaced.filter(({ is, name }) => isIncluded || is !== 'secret' || !inArchives.includes(name));
+  const withStandIns = replaced.length === 0 ? TEXT.share : TEXT.shareStandIns;
   const title = needsChoice(about) ? TEXT.title : TEXT.titleOfChanges;
   return (
     <Dialog title={title} closeLabel={TEXT.close} className={styles.dialog} onClose={() => answer(undefined)}>
@@ -25,11 +28,11 @@ export default function SecretsDialog({ about, isForClass, answer }: ShareQuesti
           answer(isIncluded ? 'included' : 'stand-ins');
         }}
       >
-        {replaced.length > 0 && (
+        {named.length > 0 && (
           <section>
             <p>{isIncluded ? TEXT.included : TEXT.replaced}</p>
             <ul className={styles.names}>
-              {replaced.map(nameOf).map((name) => (
+              {named.map(nameOf).map((name) => (
                 <li key={name}>{name}</li>
               ))}
             </ul>
@@ -50,8 +53,8 @@ export default function SecretsDialog({ about, isForClass, answer }: ShareQuesti
         )}
         <div className={form.buttons}>
           {!isForClass && <Button onClick={() => answer(undefined)}>{TEXT.cancel}</Button>}
-          <Button look={isIncluded ? 'danger' : 'primary'} type="submit">
-            {replaced.length === 0 ? TEXT.share : isIncluded ? TEXT.shareIncluded : TEXT.shareStandIns}
+          <Button look={isIncluded || inArchives.length > 0 ? 'danger' : 'primary'} type="submit">
+            {isIncluded ? TEXT.shareIncluded : inArchives.length > 0 ? TEXT.shareArchive : withStandIns}
           </Button>
         </div>
       </form>

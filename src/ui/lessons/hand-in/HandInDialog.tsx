@@ -15,6 +15,7 @@ import { TEXT } from '../homework/text.ts';
 import { lessonStore } from '../player/store.ts';
 import { useLesson } from '../player/use-lesson.ts';
 import styles from './hand-in.module.css';
+import { OwnSecrets } from './OwnSecrets.tsx';
 import { openItemsOf, ticksOf } from './open-items.ts';
 import { keepGoal, revisit, standingOf, workStore, workToHandIn } from './work.ts';
 
@@ -100,6 +101,7 @@ export function HandInDialog({ onClose }: { onClose(): void }) {
       <form className={form.form} onSubmit={save}>
         <p>{TEXT.work.handInAbout}</p>
         <Missing />
+        <OwnSecrets />
         <Field
           name="student"
           label={TEXT.work.name}
