@@ -113,6 +113,7 @@ export async function openLesson(
       auto,
       saysOnStage,
       isHomework,
+      ...('notes' in read && { notes: read.notes.map(({ message }) => message) }),
       text: typeof source === 'string' ? source : undefined,
       ...place,
       visits,

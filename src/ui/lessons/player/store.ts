@@ -60,6 +60,8 @@ export interface LessonState extends LessonPlace, Visited {
   readonly preparing?: number;
   /** Why it cannot be opened, or cannot go on. */
   readonly problems: readonly string[];
+  /** About the options in its file that no longer exist. */
+  readonly notes?: readonly string[];
 }
 
 export const NO_LESSON: LessonState = {

@@ -10,6 +10,7 @@ import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { askedVersion } from '../../lessons/player/asked-version.ts';
 import { prepareLesson } from '../../lessons/player/first-stop.ts';
 import { Problems } from '../../lessons/player/Problems.tsx';
+import { RemovedOptions } from '../../lessons/player/RemovedOptions.tsx';
 import { goTo, type Opening, openLesson, restartStop } from '../../lessons/player/runner.ts';
 import { lessonOfAddress } from '../../lessons/player/source.ts';
 import { type LessonState, lessonStore, stopOf } from '../../lessons/player/store.ts';
@@ -138,6 +139,7 @@ function PlayedLesson({ data, source }: PlayingProps) {
   };
   return (
     <>
+      <RemovedOptions />
       {unsolved.length > 0 ? (
         <Unfinished data={data} lesson={lesson} unsolved={unsolved} onChoose={retry} />
       ) : isOver ? (

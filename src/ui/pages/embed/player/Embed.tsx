@@ -7,6 +7,7 @@ import { Prose } from '../../../kit/Prose.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { isExercise } from '../../../lessons/guide/in-frame.ts';
+import { RemovedOptions } from '../../../lessons/player/RemovedOptions.tsx';
 import { isAsking } from '../../../lessons/player/standing.ts';
 import { sentenceOf, stopOf } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
@@ -57,6 +58,7 @@ export function Embed({ director, options }: EmbedProps) {
     <main className={styles.embed} aria-label={show.title}>
       <h1 className="visually-hidden">{show.title}</h1>
       <AddressNotice problems={options.problems} close={TEXT.close} />
+      <RemovedOptions />
       {!isLow && <Header director={director} options={options} />}
       {stop?.control === undefined ? (
         // The wheel scrolls the page that the frame is in; with Ctrl it zooms.
