@@ -184,13 +184,14 @@ your baseline or exceeds a threshold, and 2 if the input cannot be used or the c
     },
   },
   grade: {
-    synopsis: 'LESSON FILE... [--csv <file>] [--feedback <folder>]',
+    synopsis: 'LESSON FILE... [--csv <file>] [--feedback <folder> [--solutions]]',
     about: `Marks homework. It replays each file that a student has handed in against your lesson, and prints a table.
 LESSON is a file, or the name of one of Orrery's own lessons. A FILE may be a folder. A file that cannot be marked is a row that says why.`,
     files: [2, Infinity],
     flags: {
       csv: { help: 'also write the table to this CSV file; with "-", print only the CSV' },
-      feedback: { help: 'write a feedback sheet for each student, with the solutions, into this folder' },
+      feedback: { help: 'write a feedback sheet for each student into this folder' },
+      solutions: { isSwitch: true, help: 'show the right answers and the solutions on the feedback sheets' },
       'max-work': MAX_WORK,
     },
   },

@@ -190,8 +190,13 @@ test(
     expect(await findings(page)).toEqual([]);
     const csv = (await download(page, say('homework-page.mark.csv'))).bytes.toString();
     expect(csv).toContain(`"'=Zoë",4,5,80,2,1,0,1,"class/Zoë_4711_Open-a-shop.json","",4711,"${WRONG}"`);
-    const sheets = unzipSync((await download(page, say('homework-page.mark.feedback'))).bytes);
-    expect(Buffer.from(sheets['Zoë_4711.html'] ?? []).toString()).toContain(RIGHT);
+    const sheet = async (): Promise<string> => {
+      const sheets = unzipSync((await download(page, say('homework-page.mark.feedback'))).bytes);
+      return Buffer.from(sheets['Zoë_4711.html'] ?? []).toString();
+    };
+    expect(await sheet()).not.toContain(RIGHT);
+    await page.getByLabel(say('homework-page.mark.withSolutions')).check();
+    expect(await sheet()).toContain(RIGHT);
     const task = say('homework.items.task', { label: '1.1' });
     const header = `${taskText(DEPLOYING, 1)} ${task} ${say('homework-page.mark.worth', { points: 2 })}`;
     await expect(page.getByRole('columnheader', { name: header })).toBeVisible();

@@ -1,6 +1,6 @@
 /** `kube-orrery figures`: does for a site that is already built what the plugins do while it is built. */
 
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { forSlide } from '../../model/figures/size.ts';
 import { encodingOf } from '../../model/text/decode-text.ts';
@@ -57,6 +57,14 @@ function rewrite(path: string, page: string): void {
   writeFileSync(path, encoding === 'utf-16be' ? bytes.swap16() : bytes);
 }
 
+/** Copies a page to a name that is still free, and says where. */
+function keepOriginal(path: string): void {
+  let copy = `${path}.orig`;
+  for (let number = 2; existsSync(copy); number++) copy = `${path}.${number}.orig`;
+  copyFileSync(path, copy);
+  console.log(`${path} was written by hand, so its original is kept as ${copy}.`);
+}
+
 /** A page that is all ASCII may declare any encoding, or none. */
 const inAscii = (html: string): string => html.replace(/\P{ASCII}/gu, (sign) => `&#${sign.codePointAt(0)};`);
 
@@ -79,6 +87,7 @@ export async function run({ files: [site = ''], source, script, lean, ...limits 
   let needsCopy = false;
   let addsScript = false;
   const others: string[] = [];
+  const handWritten: string[] = [];
   const addressFrom = (path: string): string =>
     script ?? relative(dirname(path), join(site, OWN_FOLDER, 'kube-orrery.js')).replaceAll(sep, '/');
   for (const path of filesIn(site, /\.html?$/i)) {
@@ -92,6 +101,9 @@ export async function run({ files: [site = ''], source, script, lean, ...limits 
       page = page.slice(0, block.from) + inAscii(element) + page.slice(block.to);
     }
     count += blocks.length;
+    // A generator makes code blocks, and can make them again. An element may exist nowhere else.
+    if (source === undefined && blocks.some(({ from, to }) => /^<kube-orrery\b/i.test(html.slice(from, to))))
+      handWritten.push(path);
     if (blocks.length === 0 && !hasElement) {
       if (!hasScript) others.push(path);
       continue;
@@ -107,6 +119,7 @@ export async function run({ files: [site = ''], source, script, lean, ...limits 
     if (line) console.error(line);
   if (reports.size > 0 || problem) return 1;
   saveRecordings(join(site, OWN_FOLDER), scripts);
+  handWritten.forEach(keepOriginal);
   for (const [path, page] of pages) rewrite(path, page);
   // With instant navigation, only the scripts of the page at which the reader has entered the site are run.
   if (addsScript) for (const path of others) addScriptToHead(path, addressFrom(path));

@@ -69,6 +69,15 @@ it('figures keeps a page in UTF-16 as it is encoded, and leaves one in Windows-1
   expect(readFileSync(at('latin/a.html'), 'latin1')).toBe(page);
 });
 
+it('figures keeps the original of a page whose figure was written by hand', async () => {
+  const page = '<head></head><kube-orrery>\n  run: kubectl create deployment web --image=nginx\n</kube-orrery>';
+  const at = folderWith({ 'index.html': page });
+  for (let i = 0; i < 2; i++)
+    expect(await printedBy(() => figures({ files: [at('.')], script: '/a.js' }))).toMatchObject({ code: 0 });
+  expect(readFileSync(at('index.html'), 'utf8')).toContain('data-figure');
+  expect(readFileSync(at('index.html.orig'), 'utf8')).toBe(page);
+});
+
 it('figures puts the script on every page once, also on those without a figure', async () => {
   const at = folderWith({
     'a.html': '<head></head><kube-orrery scenario=deploy></kube-orrery>',

@@ -33,12 +33,14 @@ export interface GradeArguments extends LimitArguments {
   readonly files: readonly string[];
   readonly csv?: string;
   readonly feedback?: string;
+  readonly solutions?: boolean;
 }
 
 export async function run({
   files: [lessonPath = '', ...paths],
   csv,
   feedback,
+  solutions = false,
   ...limits
 }: GradeArguments): Promise<number> {
   const given = await lessonAt(lessonPath);
@@ -90,7 +92,7 @@ export async function run({
   } catch (error) {
     return fail(`${csv} cannot be written: ${(error as Error).message}`);
   }
-  return feedback === undefined ? 0 : writeSheets(feedback, feedbackFilesOf(lesson, rows, true));
+  return feedback === undefined ? 0 : writeSheets(feedback, feedbackFilesOf(lesson, rows, solutions));
 }
 
 function writeSheets(folder: string, sheets: ReadonlyMap<string, string>): number {

@@ -60,7 +60,9 @@ it('a hand-in of dbdfc09f gets the same marks, in the same CSV', async () => {
 
 it('a hand-in of 17140cd0 gets the same CSV, and a feedback sheet with the same name, marks and commands', async () => {
   const at = folderWith({});
-  const { code, out } = await printedBy(() => grade({ files: homeworkFiles('17140cd0'), csv: '-', feedback: at() }));
+  const { code, out } = await printedBy(() =>
+    grade({ files: homeworkFiles('17140cd0'), csv: '-', feedback: at(), solutions: true }),
+  );
   expect([code, out.replace(`${SAMPLES}17140cd0/`, '')]).toEqual([0, sample('17140cd0/open-a-shop.marks.csv')]);
   const [name = ''] = readdirSync(`${SAMPLES}17140cd0/more/feedback`);
   const substanceOf = (html: string): string[] => html.match(/\d of \d points?|<pre>.*?<\/pre>|<h2>.*?<\/h2>/g) ?? [];

@@ -170,7 +170,7 @@ export default function MarkDialog() {
 }
 
 function Feedback({ lesson, rows }: { readonly lesson: Lesson; readonly rows: readonly Row[] }) {
-  const [hasSolutions, setHasSolutions] = useState(true);
+  const [hasSolutions, setHasSolutions] = useState(false);
   const save = (): void => {
     const files = [...feedbackFilesOf(lesson, rows, hasSolutions)].map(([name, html]) => [name, strToU8(html)]);
     const zip = zipSync(Object.fromEntries(files)) as Uint8Array<ArrayBuffer>;
