@@ -60,10 +60,19 @@ async function heapOfWorker(browser) {
   const { targetInfos } = await browser.send('Target.getTargets');
   const { targetId } = targetInfos.find(({ type, url }) => type === 'worker' && url.includes('engine.worker'));
   const { sessionId } = await browser.send('Target.attachToTarget', { targetId, flatten: false });
+  let lastId = 0;
   const call = async (method) => {
-    const answer = new Promise((resolve) => browser.once('Target.receivedMessageFromTarget', resolve));
-    await browser.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
-    return JSON.parse((await answer).message).result;
+    const id = ++lastId;
+    const answer = new Promise((resolve) =>
+      browser.on('Target.receivedMessageFromTarget', ({ message }) => {
+        const said = JSON.parse(message);
+        if (said.id === id) resolve(said);
+      }),
+    );
+    await browser.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id, method }) });
+    const { result, error } = await answer;
+    if (error) throw new Error(`${method}: ${error.message}`);
+    return result;
   };
   await call('HeapProfiler.collectGarbage');
   const { usedSize } = await call('Runtime.getHeapUsage');
