@@ -149,11 +149,11 @@ export default function MarkDialog() {
             </div>
             {of?.release !== undefined && <p className={form.note}>{HOMEWORK.releasedText}</p>}
             <EarlierRules rows={rows} />
-            {unread > 0 && <p className={styles.warning}>{TEXT.mark.unread(unread)}</p>}
+            {unread > 0 && <p className={form.warning}>{TEXT.mark.unread(unread)}</p>}
             <MarksTable lesson={lesson} rows={rows} doubted={warnings.map(({ label }) => label)} />
             {isMarked && objections === undefined && <p className={form.note}>{TEXT.set.reviewing}</p>}
             {warnings.map(({ kind, label, text }) => (
-              <p key={label} className={styles.warning}>
+              <p key={label} className={form.warning}>
                 ⚠ {TEXT.mark.doubted(HOMEWORK.items[kind](label), text)}
               </p>
             ))}

@@ -55,7 +55,7 @@ export default function SetDialog() {
           </p>
         ))}
         {items.length > 0 && <Fairness objections={objections} />}
-        {id ? <p className={styles.warning}>{TEXT.set.builtIn}</p> : <PublicTasks lesson={lesson} />}
+        {id ? <p className={form.warning}>{TEXT.set.builtIn}</p> : <PublicTasks lesson={lesson} />}
         {items.length > 0 && <Link lesson={lesson} isChecked={isChecked} />}
         {items.length > 0 && text !== undefined && (
           <section>
@@ -78,7 +78,7 @@ function PublicTasks({ lesson }: { readonly lesson: Lesson }) {
   const [lab, setLab] = useState<Lesson>();
   useEffect(() => void lessonNamed(LAB).then(setLab, () => {}), []);
   const count = lab ? tasksSharedWith(lesson, lab) : 0;
-  return count > 0 && <p className={styles.warning}>{TEXT.set.shared(count)}</p>;
+  return count > 0 && <p className={form.warning}>{TEXT.set.shared(count)}</p>;
 }
 
 interface OfferProps {
@@ -104,7 +104,7 @@ function Fairness({ objections }: { readonly objections: readonly Objection[] | 
       )}
       {objections?.length === 0 && <p data-good="">{TEXT.set.fair}</p>}
       {objections?.map((one) => (
-        <p key={`${one.stop} ${one.path} ${one.text}`} className={styles.warning}>
+        <p key={`${one.stop} ${one.path} ${one.text}`} className={form.warning}>
           {TEXT.set.inStop(
             one.stop + 1,
             better.fixed.includes(one) ? one.text.replace(HOMEWORK.wrongWork.instead(one.tighter ?? ''), '') : one.text,
@@ -210,7 +210,7 @@ function Link({ lesson, isChecked }: OfferProps) {
         </Button>
       </div>
       {link !== '' && isLocalAddress(link) && (
-        <p role="alert" className={styles.warning}>
+        <p role="alert" className={form.warning}>
           {TEXT.set.localLink}
         </p>
       )}

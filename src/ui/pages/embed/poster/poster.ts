@@ -77,9 +77,8 @@ export function sketchOf(
   if (scene !== undefined) return { stage: make('div', `${styles.stage} ${styles.drawn}`, scene, sentence), sentence };
   const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
   const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
-  const workers = make('div', styles.workers, make('b', styles.frameName, words.workers), row);
-  const above = picture.only === undefined || showsControlPlane(picture.only) ? [controlPlane(picture, words)] : [];
-  return { stage: make('div', styles.stage, ...above, workers, sentence), sentence };
+  const beside = picture.only === undefined || showsControlPlane(picture.only) ? [controlPlane(picture, words)] : [];
+  return { stage: make('div', styles.stage, make('div', styles.cluster, ...beside, row), sentence), sentence };
 }
 
 /** The scene as the player will show it, painted as a figure paints its own. */
@@ -124,7 +123,7 @@ function buttonOver({ id, label, area }: Target, onPress: PosterProps['onPress']
 
 /** The API server is the hub, and every other part has a wire to it. */
 function controlPlane({ parts, only }: Still, words: FrameWords): HTMLElement {
-  const part = (component: string, name: string, className: string | undefined): HTMLElement => {
+  const part = (component: string, name: string, className = ''): HTMLElement => {
     const card = make('div', `${styles.part} ${className}`, name);
     card.toggleAttribute('data-acts', parts.includes(component));
     // The room stays, so that the hub keeps its place.
@@ -135,18 +134,18 @@ function controlPlane({ parts, only }: Still, words: FrameWords): HTMLElement {
   return make(
     'div',
     styles.control,
-    make('b', styles.frameName, words.controlPlane),
-    part('etcd', 'etcd', styles.left),
+    part('controller-manager', words.controllers),
+    part('scheduler', 'Scheduler'),
     part('apiserver', words.apiserver, styles.hub),
-    part('controller-manager', words.controllers, styles.right),
-    part('scheduler', 'Scheduler', styles.right),
+    part('etcd', 'etcd', styles.store),
+    make('b', styles.plate, words.controlPlane),
   );
 }
 
 function nodeCard({ name, isOff, pods }: PicturedNode, words: FrameWords): HTMLElement {
   const glyphs = pods.map((isReady) => make('i', isReady && !isOff ? styles.ready : styles.unready));
   const inside = make('div', styles.pods, ...glyphs, isOff ? words.off : '');
-  return make('div', isOff ? `${styles.node} ${styles.off}` : styles.node, name, inside);
+  return make('div', isOff ? `${styles.node} ${styles.off}` : styles.node, inside, make('b', styles.plate, name));
 }
 
 function make<Tag extends keyof HTMLElementTagNameMap>(

@@ -11,7 +11,6 @@ export const FRAME_WORDS = {
   apiserver: 'API server',
   controllers: 'Controllers',
   controlPlane: 'Control plane',
-  workers: 'Worker nodes',
   nodes: 'Nodes',
   off: 'No power',
   notShown: (why: string) => `This story cannot be shown: ${why}.`,
