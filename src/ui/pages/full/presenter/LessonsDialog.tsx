@@ -106,7 +106,7 @@ function Ready({ id, kind }: { readonly id: string; readonly kind: 'lecture' | '
     <section aria-label={lesson?.title}>
       <small>{lesson && ready[kind](lesson.minutes ?? 0)}</small>
       <h3>{lesson?.title}</h3>
-      <p>{lesson?.description}</p>
+      <p className={styles.description}>{lesson?.description}</p>
       {lesson && (
         <div className={styles.shelf}>
           {kind === 'lecture' ? (
