@@ -24,7 +24,7 @@ const press = (page: Pick<Page, 'getByRole'>, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 
 async function type(page: Page | FrameLocator, line: string): Promise<void> {
-  await page.getByRole('tab', { name: say('learn.panels.terminal') }).click();
+  await page.getByRole('tab', { name: say('dock.tools.terminal') }).click();
   const input = commandLine(page);
   await input.fill(line);
   await input.press('Enter');
@@ -260,7 +260,7 @@ test('a SCORM package works by itself in a platform, reports its score and resum
 
   const second = await visit({ suspend_data, core: { score: core.score, entry: 'resume' } });
   const frame = second.frameLocator('iframe');
-  await frame.getByRole('tab', { name: say('learn.panels.terminal') }).click(SLOW);
+  await frame.getByRole('tab', { name: say('dock.tools.terminal') }).click(SLOW);
   await expect(frame.getByRole('log')).toContainText('deployment.apps/shop scaled', SLOW);
   await type(frame, EXPOSE);
   await expect(frame.getByRole('img', { name: DONE })).toHaveCount(2, SLOW);

@@ -46,7 +46,7 @@ test('the reader causes an outage, and compares it with a fix that fails and one
   await page.getByRole('button', { name: say('outage.another') }).click();
   await page.getByRole('button', { name: say('outage.own') }).click();
   const quota = 'kubectl create quota few --hard=pods=3';
-  await page.getByRole('tab', { name: say('learn.panels.terminal') }).click();
+  await page.getByRole('tab', { name: say('dock.tools.terminal') }).click();
   await commandLine(page).pressSequentially(`${quota}\n`);
   await expect(page.getByRole('log')).toContainText('resourcequota/few created');
   await pull();

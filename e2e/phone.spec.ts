@@ -16,7 +16,7 @@ const ABOVE_KEYBOARD = { width: 390, height: 500 };
 test.use({ viewport: SCREEN, hasTouch: true, isMobile: true, reducedMotion: 'reduce' });
 
 const PICTURE = say('learn.panels.picture');
-const TERMINAL = say('learn.panels.terminal');
+const TERMINAL = say('dock.tools.terminal');
 const RUN = pattern`^${say('tasks.run')}: `;
 
 const tab = (page: Page, name: string): Locator => page.getByRole('tab', { name, exact: true });

@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import styles from './Split.module.css';
 
@@ -14,6 +14,8 @@ interface SplitProps {
   readonly label: string;
   /** The size with which the pane opens. */
   readonly size: Length;
+  /** The pane also takes each later size. */
+  readonly followsSize?: boolean;
   readonly least: Length;
   /** What the children keep at the least. */
   readonly leastLeft: Length;
@@ -26,12 +28,13 @@ interface SplitProps {
 export const UNCLIPPED = { overflow: 'visible' } as const;
 
 /** Fills its parent with the children and a pane beside them, which the reader can resize by pointer or keys. */
-export function Split({ edge, pane, label, size, least, leastLeft, onResize, children }: SplitProps): ReactNode {
+export function Split(props: SplitProps): ReactNode {
+  const { edge, pane, label, size, followsSize, least, leastLeft, onResize, children } = props;
   const id = useId();
   const handle = usePanelRef();
   const line = pane && <Line key="line" label={label} />;
   const sized = pane && (
-    <Sized key="pane" id={`${id}-pane`} handle={handle} size={size} least={least}>
+    <Sized key="pane" id={`${id}-pane`} handle={handle} size={size} followsSize={followsSize} least={least}>
       {pane}
     </Sized>
   );
@@ -54,20 +57,25 @@ export function Split({ edge, pane, label, size, least, leastLeft, onResize, chi
   );
 }
 
-interface SizedProps extends Pick<SplitProps, 'size' | 'least' | 'children'> {
+interface SizedProps extends Pick<SplitProps, 'size' | 'followsSize' | 'least' | 'children'> {
   readonly id: string;
   readonly handle: ReturnType<typeof usePanelRef>;
 }
 
-function Sized({ id, handle, size, least, children }: SizedProps): ReactNode {
+function Sized({ id, handle, size, followsSize, least, children }: SizedProps): ReactNode {
   const [first] = useState(size);
+  const latest = useRef(size);
+  useEffect(() => {
+    if (followsSize && size !== latest.current) handle.current?.resize(size);
+    latest.current = size;
+  }, [handle, size, followsSize]);
   return (
     <Panel
       id={id}
       panelRef={handle}
       defaultSize={first}
       minSize={least}
-      groupResizeBehavior="preserve-pixel-size"
+      groupResizeBehavior={String(size).endsWith('%') ? 'preserve-relative-size' : 'preserve-pixel-size'}
       className={styles.panel}
       style={UNCLIPPED}
     >

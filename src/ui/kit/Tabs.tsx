@@ -13,14 +13,12 @@ interface TabsProps<Id extends string> {
   onSelect(id: Id): void;
   /** At the end of the row of tabs. */
   readonly extra?: ReactNode;
-  /** The row of tabs stands below the panel. */
-  readonly areBelow?: boolean;
   /** The panel of the selected tab. */
   readonly children: ReactNode;
 }
 
 /** Tabs as the ARIA practices describe them: arrows move and select. */
-export function Tabs<Id extends string>({ label, tabs, selected, onSelect, extra, areBelow, children }: TabsProps<Id>) {
+export function Tabs<Id extends string>({ label, tabs, selected, onSelect, extra, children }: TabsProps<Id>) {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -34,7 +32,7 @@ export function Tabs<Id extends string>({ label, tabs, selected, onSelect, extra
     list.current?.querySelector<HTMLElement>(`[data-tab="${tab.id}"]`)?.focus();
   };
   return (
-    <div className={styles.tabs} data-below={areBelow || undefined}>
+    <div className={styles.tabs}>
       <div className={styles.row}>
         <div role="tablist" aria-label={label} className={styles.list} ref={list} onKeyDown={onKeyDown}>
           {tabs.map((tab) => (

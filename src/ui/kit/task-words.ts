@@ -1,7 +1,7 @@
 /** What a task has told the reader so far. A touch screen offers it for tapping, which gives nothing away. */
 
 const textsOf = (selector: string): string[] =>
-  [...document.querySelectorAll(`[data-task] :is(${selector}):not([data-tab] *)`)].map((one) => one.textContent);
+  [...document.querySelectorAll(`[data-task] :is(${selector})`)].map((one) => one.textContent);
 
 /** Its pieces of code, line by line. Comparisons with Docker are left out. */
 export const codeInTask = (): string[] =>

@@ -26,6 +26,10 @@ export interface Dock {
   readonly steps: StepsSide;
   /** The reader has opened or closed something since the page set the dock up. */
   readonly isArranged: boolean;
+  /** A lesson's step has set the dock up, and a command that a button runs does not change which tool is shown. */
+  readonly isLed?: boolean;
+  /** That step needs the editor in sight together with the terminal. */
+  readonly keepsEditorBeside?: boolean;
 }
 
 export const NO_TOOLS: Dock = {

@@ -32,9 +32,11 @@ export function showTool(session: Session, asked: Tool | StepsSide, takesKeyboar
   const tool = isOfSteps ? 'steps' : asked;
   const prefersSide = preferences.getState().editorPlace === 'side' && isFreePlay === true && matches(MEDIUM);
   const isBeside = (dock: Dock): boolean =>
-    tool === 'editor' && !presenting && (dock.isEditorBeside || (prefersSide && !isShown(dock, tool)));
+    tool === 'editor' &&
+    !presenting &&
+    (dock.isEditorBeside || ((dock.keepsEditorBeside ?? prefersSide) && !isShown(dock, tool)));
   arrange(session, (dock) => ({
-    ...(isBeside(dock) ? withEditorBeside(dock, matches(LOW)) : withToolBelow(dock, tool)),
+    ...(isBeside(dock) ? withEditorBeside(dock, !dock.isLed && matches(LOW)) : withToolBelow(dock, tool)),
     steps: isOfSteps ? asked : dock.steps,
     takesKeyboard,
   }));
@@ -94,6 +96,22 @@ export function setUpDock(session: Session, isWanted: boolean): void {
   if (session.view.getState().dock.isArranged) return;
   if (isWanted) session.view.setState({ dock: keptDock(preferences.getState()) });
   else putToolsAway(session);
+}
+
+interface Leading {
+  readonly tool: Tool;
+  readonly isOpen: boolean;
+  readonly isEditorBeside?: boolean;
+  /** Panes that the reader has split stay as they are, if they have the tool and only tools of this list. */
+  readonly kept?: readonly Tool[];
+}
+
+/** Sets the dock up for a lesson's step. */
+export function leadDock({ view }: Session, { tool, isOpen, isEditorBeside = false, kept = [] }: Leading): void {
+  const { panes } = view.getState().dock;
+  const stays = panes.includes(tool) && panes.every((one) => kept.includes(one));
+  const led = { isLed: true, isOpen, isEditorBeside, keepsEditorBeside: isEditorBeside };
+  view.setState({ dock: { ...NO_TOOLS, ...led, panes: stays ? panes : [tool], latest: tool } });
 }
 
 type Kept = Pick<Preferences, 'dockOpen' | 'dockTools' | 'dockMaximised' | 'editorOpen'>;

@@ -15,7 +15,7 @@ interface TabRowProps<Id extends string> {
   readonly label?: string;
   readonly tabs: readonly DockTab<Id>[];
   readonly selected: Id;
-  readonly panelId: string;
+  readonly panelId?: string;
   onSelect(id: Id): void;
 }
 

@@ -1,9 +1,11 @@
 import { type ReactNode, use } from 'react';
 import { useSession } from '../../session/context.ts';
 import { TOOLS, type Tool } from '../../session/dock-state.ts';
+import { useView } from '../../session/selectors.ts';
 import { chooseTool } from './choose.ts';
-import { TabRow } from './TabRow.tsx';
-import { ToolsContext, tabOf } from './tools.ts';
+import { type DockTab, TabRow } from './TabRow.tsx';
+import { TEXT } from './text.ts';
+import { DockOptionsContext, ToolsContext, tabOf } from './tools.ts';
 
 /** The tools that this page has, in the order of their tabs. */
 export function useToolNames(): readonly Tool[] {
@@ -11,8 +13,49 @@ export function useToolNames(): readonly Tool[] {
   return TOOLS.filter((tool) => tools[tool] !== undefined);
 }
 
-export function ToolTabs({ selected, panelId }: { readonly selected: Tool; readonly panelId: string }): ReactNode {
+interface ToolTabsProps {
+  /** Without one, the first tab is selected. */
+  readonly selected: Tool | undefined;
+  readonly panelId: string;
+  /** A tab before those of the tools, for what they take turns with. A phone then has no room for icons. */
+  readonly first?: { readonly label: string; onSelect(): void };
+  onSelect?(tool: Tool): void;
+}
+
+const FIRST = 'first';
+
+export function ToolTabs({ selected, panelId, first, onSelect }: ToolTabsProps): ReactNode {
   const session = useSession();
-  const tabs = useToolNames().map(tabOf);
-  return <TabRow tabs={tabs} selected={selected} panelId={panelId} onSelect={(tool) => chooseTool(session, tool)} />;
+  const { tabbed = TOOLS, files, labels } = use(DockOptionsContext);
+  const isEditorBeside = useView(({ dock }) => dock.isEditorBeside);
+  const tools = useToolNames().filter((tool) => tabbed.includes(tool) || tool === selected);
+  const tabsOf = (tool: Tool): readonly DockTab<string>[] => {
+    if (tool === 'editor' && files) return isEditorBeside ? [] : files.tabs;
+    const tab = tabOf(tool);
+    // A lesson has few tabs, and its words name them.
+    const keepsLabel = labels?.[tool] !== undefined || (tool === 'terminal' && tabbed !== TOOLS);
+    return [{ ...tab, label: labels?.[tool] ?? tab.label, shrinks: keepsLabel ? undefined : tab.shrinks }];
+  };
+  const tabs = tools.flatMap(tabsOf);
+  const select = (id: string): void => {
+    const tool = tools.find((one) => one === id);
+    if (id === FIRST) first?.onSelect();
+    else if (tool === undefined) files?.onSelect(id);
+    else if (onSelect) onSelect(tool);
+    else chooseTool(session, tool);
+  };
+  return (
+    <TabRow
+      tabs={first ? [{ id: FIRST, label: first.label }, ...tabs.map(({ id, label }) => ({ id, label }))] : tabs}
+      selected={selected === 'editor' && files ? files.selected : (selected ?? FIRST)}
+      panelId={panelId}
+      onSelect={select}
+    />
+  );
+}
+
+/** The header of an editor that has a pane to itself, where the page names its files. */
+export function FileRowTabs({ panelId }: { readonly panelId: string }): ReactNode {
+  const { files } = use(DockOptionsContext);
+  return files && <TabRow {...files} label={TEXT.tools.editor} panelId={panelId} />;
 }

@@ -12,7 +12,7 @@ import { keepKeyboardAtDock } from './choose.ts';
 import styles from './Dock.module.css';
 import { useToolNames } from './ToolTabs.tsx';
 import { TEXT } from './text.ts';
-import { ICONS } from './tools.ts';
+import { ICONS, useToolLabels } from './tools.ts';
 
 interface ControlProps {
   readonly icon: IconName;
@@ -31,17 +31,19 @@ export function Control({ icon, label, run }: ControlProps): ReactNode {
 /** Lists the tools that have no pane. */
 function useOtherTools(run: (tool: Tool) => void): () => MenuItem[] {
   const panes = useView(({ dock }) => dock.panes);
+  const labels = useToolLabels();
   const others = useToolNames().filter((tool) => !panes.includes(tool));
   const choose = (tool: Tool): void => {
     run(tool);
     keepKeyboardAtDock();
   };
-  return () => others.map((id) => ({ id, label: TEXT.tools[id], icon: ICONS[id], run: () => choose(id) }));
+  return () => others.map((id) => ({ id, label: labels[id], icon: ICONS[id], run: () => choose(id) }));
 }
 
 export function SplitButton(): ReactNode {
   const session = useSession();
   const items = useOtherTools((tool) => arrange(session, (dock) => withSplit(dock, tool)));
+  if (items().length === 0) return null;
   return (
     <MenuButton label={TEXT.split} className={styles.control} align="end" up items={items}>
       <Icon name="split" />
@@ -52,13 +54,14 @@ export function SplitButton(): ReactNode {
 /** A pane among several names its tool, and offers the others in its place. The editor's files are its name. */
 export function PaneName({ tool }: { readonly tool: Tool }): ReactNode {
   const session = useSession();
+  const label = useToolLabels()[tool];
   const items = useOtherTools((other) =>
     arrange(session, (dock) => withPanes(dock, dock.panes.with(dock.panes.indexOf(tool), other), other)),
   );
   return (
-    <MenuButton label={TEXT.replace(TEXT.tools[tool])} className={styles.name} up items={items}>
+    <MenuButton label={TEXT.replace(label)} className={styles.name} up items={items}>
       <Icon name={ICONS[tool]} />
-      {tool !== 'editor' && <span>{TEXT.tools[tool]}</span>}
+      {tool !== 'editor' && <span>{label}</span>}
       <Icon name="chevronDown" size={12} />
     </MenuButton>
   );
@@ -76,9 +79,11 @@ export function MaximiseButton({ place }: { readonly place: Place }): ReactNode 
   );
 }
 
-/** Moves the editor, which opens there from then on. */
+/** Moves the editor of free play, which opens there from then on. */
 export function MoveEditorButton({ to }: { readonly to: Place }): ReactNode {
   const session = useSession();
+  const isLed = useView(({ dock }) => dock.isLed);
+  if (isLed) return null;
   const move = (): void => {
     preferences.setState({ editorPlace: to });
     session.view.setState({ toWrite: true });

@@ -3,11 +3,11 @@ import type { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react';
 import { useSession } from '../../session/context.ts';
 import styles from './Code.module.css';
-import { newEditorState, openEditor } from './code-mirror.ts';
+import { type Hooks, newEditorState, openEditor } from './code-mirror.ts';
 import type { FileKind } from './file-kinds.ts';
 
 /** A file as the editor holds it. Its text is kept elsewhere, so that it outlasts the editor. */
-export interface CodeBuffer {
+export interface CodeBuffer extends Pick<Hooks, 'beginner' | 'more'> {
   readonly kind: FileKind;
   readonly label?: string;
   readonly emptyText?: string;

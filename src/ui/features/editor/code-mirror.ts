@@ -32,7 +32,7 @@ import { TEXT } from './text.ts';
 import { wrapping } from './wrapping.ts';
 import { yamlSyntax } from './yaml-syntax.ts';
 
-interface Hooks {
+export interface Hooks {
   /** YAML, unless it says otherwise. */
   readonly kind?: FileKind;
   readonly label?: string;
@@ -162,15 +162,18 @@ function otherColours(kind: Exclude<FileKind, 'yaml'>): Extension {
 }
 
 /** Only a touch screen loads them. Without them the editor still works. */
-const keysForTouch = (session: Session): Extension =>
-  ViewPlugin.define((view) => {
+function keysForTouch(session: Session): Extension {
+  const loaded = new Compartment();
+  const loader = ViewPlugin.define((view) => {
     if (matchMedia(TOUCH).matches)
       import('./touch-keys.ts').then(
-        ({ touchKeys }) => view.dispatch({ effects: StateEffect.appendConfig.of(touchKeys(session)) }),
+        ({ touchKeys }) => view.dispatch({ effects: loaded.reconfigure(touchKeys(session)) }),
         () => {},
       );
     return {};
   });
+  return [loaded.of([]), loader];
+}
 
 function basics(label: string): Extension {
   // People press Escape to close a list that may have closed already. If it left the editor, their next letters would be shortcuts.

@@ -43,7 +43,8 @@ async function runNow(session: Session, line: string): Promise<void> {
   showTerminal(session, free?.id);
   // In Present mode, a stop shows the command and its output by itself.
   const guide = guideOf(session);
-  if (!session.view.getState().presenting || !guide || guide.isHeld) showTool(session, 'terminal');
+  const { presenting, dock } = session.view.getState();
+  if (!dock.isLed && (!presenting || !guide || guide.isHeld)) showTool(session, 'terminal');
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
 }

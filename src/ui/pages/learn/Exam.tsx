@@ -1,14 +1,17 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import type { Exam, ExamAttempt } from '../../../lessons/format/exam.ts';
+import { PaneInTurns } from '../../features/dock/Dock.tsx';
+import { ToolBody } from '../../features/dock/Pane.tsx';
+import { type Tools, ToolsContext } from '../../features/dock/tools.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Prose } from '../../kit/Prose.tsx';
-import { Tabs } from '../../kit/Tabs.tsx';
 import { useMedia } from '../../kit/use-media.ts';
 import { Problems } from '../../lessons/player/Problems.tsx';
 import { stopOf } from '../../lessons/player/store.ts';
 import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { useSession } from '../../session/context.ts';
+import { leadDock } from '../../session/dock.ts';
+import { useView } from '../../session/selectors.ts';
 import type { Catalogue } from './catalogue.ts';
 import { ExamBar } from './ExamBar.tsx';
 import { Result, Review, Verdict } from './ExamResult.tsx';
@@ -19,13 +22,12 @@ import { TEXT } from './exam-text.ts';
 import card from './stop/card.module.css';
 import { Frame } from './stop/Frame.tsx';
 import { StopPicture } from './stop/StopPicture.tsx';
-import { Terminal } from './stop/Tools.tsx';
+import { StopTerminal } from './stop/StopTerminal.tsx';
 import { TEXT as STOP } from './stop/text.ts';
-import tools from './stop/tools.module.css';
 import { STACKED } from './stop/use-tools.ts';
 import layout from './stop/words.module.css';
 
-const RESULT_TABS = ['picture', 'terminal'] as const;
+const TOOLS: Tools = { terminal: StopTerminal };
 
 interface ExamProps {
   readonly exam: Exam;
@@ -35,28 +37,23 @@ interface ExamProps {
 
 /** While an exam runs there are only its tasks and a terminal. The picture comes with the result. */
 export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
+  const session = useSession();
   const attempt = useAttempt(exam);
   const { shown, marks, endedAt } = attempt ?? {};
   const task = exam.tasks[shown ?? -1];
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these brings a new heading.
   useEffect(() => document.querySelector('h1')?.focus({ preventScroll: true }), [shown, marks]);
   const isDocked = useMedia(STACKED);
-  const [tab, setTab] = useState<(typeof RESULT_TABS)[number]>('picture');
   const isBusy = attempt === undefined || (endedAt !== undefined && marks === undefined);
-  const terminal = isBusy ? (
-    <p className="starting" role="status">
-      {attempt ? TEXT.marking : TEXT.preparing}
-    </p>
-  ) : (
-    <div className={styles.terminal} data-dark="">
-      <Boundary>
-        <Terminal takesFocus={false} />
-      </Boundary>
-    </div>
-  );
-  return (
+  const hasPicture = marks !== undefined;
+  // On a phone, the result's picture and the terminal take turns.
+  const takesTurns = isDocked && hasPicture;
+  useLayoutEffect(() => leadDock(session, { tool: 'terminal', isOpen: !takesTurns }), [session, takesTurns]);
+  const isOpen = useView(({ dock }) => dock.isOpen);
+  const frame = (
     <Frame
       holds="exam"
+      work={isBusy ? undefined : { tab: 'terminal', isSplit: false, isMet: hasPicture }}
       header={<ExamBar exam={exam} attempt={attempt} onAgain={onAgain} />}
       words={
         <div key={`${shown} ${marks === undefined}`} className={layout.words}>
@@ -72,29 +69,16 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
           </div>
         </div>
       }
-      picture={marks !== undefined && <StopPicture isWhole />}
-      turn={!isDocked ? undefined : marks && tab === 'picture' ? 'picture' : 'tool'}
+      picture={hasPicture ? <StopPicture isWhole /> : null}
+      turn={!isDocked ? undefined : isOpen ? 'tool' : 'picture'}
       below={
         isDocked &&
-        (marks ? (
-          <div className={`${tools.tools} ${tools.docked}`} data-tab={tab}>
-            <Tabs<(typeof RESULT_TABS)[number]>
-              label={STOP.panels.label}
-              tabs={RESULT_TABS.map((id) => ({ id, label: STOP.panels[id] }))}
-              selected={tab}
-              onSelect={setTab}
-              areBelow
-            >
-              <div className={tools.panels}>{terminal}</div>
-            </Tabs>
-          </div>
-        ) : (
-          terminal
-        ))
+        !isBusy &&
+        (takesTurns ? <PaneInTurns picture={STOP.panels.picture} /> : <ToolBody tool="terminal" />)
       }
     >
       {attempt && marks && (
-        <div key={shown} className={`${styles.words} ${styles.marks}`}>
+        <div key={shown} className={styles.words}>
           {shown !== undefined && task ? (
             <Review task={task} marks={marks[shown] ?? []} failure={attempt.failures?.[shown]} catalogue={catalogue} />
           ) : (
@@ -102,10 +86,15 @@ export default function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
           )}
         </div>
       )}
+      {isBusy && (
+        <p className={styles.small} role="status">
+          {attempt ? TEXT.marking : TEXT.preparing}
+        </p>
+      )}
       <div className={card.actions}>{attempt && <Turning exam={exam} attempt={attempt} />}</div>
-      {!isDocked && terminal}
     </Frame>
   );
+  return <ToolsContext value={TOOLS}>{frame}</ToolsContext>;
 }
 
 function Instructions({ exam, attempt }: { readonly exam: Exam; readonly attempt: ExamAttempt | undefined }) {

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { Editor } from '../../../features/editor/Editor.tsx';
 import { filesStore } from '../../../lessons/tasks/files.ts';
-import { ManifestEditor } from '../../../lessons/tasks/ManifestEditor.tsx';
+import { StepFiles } from '../../../lessons/tasks/StepFiles.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 
@@ -9,5 +9,5 @@ import { useView } from '../../../session/selectors.ts';
 export default function YamlPanel() {
   const hasFiles = useStore(filesStore(useSession()), ({ files }) => files.length > 0);
   const isGiven = useView(({ editorText }) => editorText !== null);
-  return hasFiles && !isGiven ? <ManifestEditor /> : <Editor />;
+  return hasFiles && !isGiven ? <StepFiles /> : <Editor />;
 }

@@ -65,7 +65,8 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
   );
 }
 
-const AT_WORK_ON_PHONE = '[data-turn="tool"], [data-turn]:has([data-begun="true"])';
+/** The column has shrunk to the card: on a phone at work, and elsewhere if the dock needs the room. */
+const SHRUNK = '[data-turn="tool"], [data-turn][data-begun="true"], [data-tight]';
 
 /** The introduction also makes room when the reader runs a command, and when their work brings feedback or a hint. */
 function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean): void {
@@ -73,7 +74,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
   useEffect(() => {
     const element = card.current;
     if (element === null || !isAtWork) return;
-    const column = element.closest('main');
+    const column = element.closest<HTMLElement>('[data-task]');
     let height = element.offsetHeight;
     let hasActed = false;
     const show = (): void => void element.scrollIntoView({ block: 'start' });
@@ -81,16 +82,12 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
       hasActed = true;
     };
     const observer = new ResizeObserver(() => {
-      // The tool below grows only as far as the card stays in sight.
       column?.style.setProperty('--card', `${element.offsetHeight}px`);
-      column?.style.setProperty('--above', `${element.offsetTop}px`);
       if (hasActed && element.offsetHeight > height) show();
       height = element.offsetHeight;
     });
     observer.observe(element);
-    if (column?.firstElementChild) observer.observe(column.firstElementChild);
-    // On a phone the column shrinks to the card.
-    const ofColumn = new ResizeObserver(() => column?.closest(AT_WORK_ON_PHONE) && show());
+    const ofColumn = new ResizeObserver(() => column?.closest(SHRUNK) && show());
     if (column) ofColumn.observe(column);
     element.addEventListener('click', act);
     const stop = terminals.subscribe(({ typedAt }, before) => {

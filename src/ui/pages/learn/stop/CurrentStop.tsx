@@ -1,4 +1,5 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
 import type { Lesson, Stop } from '../../../../lessons/format/lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
@@ -27,17 +28,17 @@ import { Frame } from './Frame.tsx';
 import bar from './header.module.css';
 import { listenToKeys, useStopFocus } from './keys.ts';
 import { Introduction } from './OffScript.tsx';
+import { isOwnFixOpen, rewind, runsStore } from './outage-runs.ts';
 import { Record } from './Record.tsx';
 import { StopPicture } from './StopPicture.tsx';
 import side from './side.module.css';
-import { Files, Tools } from './Tools.tsx';
+import { AtWork, StopTools } from './Tools.tsx';
 import { TEXT } from './text.ts';
-import { useTools, workIn } from './use-tools.ts';
+import { needsMoreRoom, useTools, workIn } from './use-tools.ts';
 import styles from './words.module.css';
 import { isYourTurn } from './YourTurn.tsx';
 
 const OutageCard = lazy(() => import('./OutageCard.tsx'));
-const OutageTools = lazy(() => import('./OutageCard.tsx').then(({ OutageTools }) => ({ default: OutageTools })));
 
 interface CurrentStopProps extends Leading {
   readonly lesson: Lesson;
@@ -59,7 +60,11 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
   const isSet = state.preparing === undefined && state.visits[index] !== undefined;
   const stop = stopOf(state, index) as Stop;
   const isAtWork = isSet && isWorkedOn(stop) && !isAsking(state);
-  const tools = useTools(stop, index, Boolean(leading.homework));
+  const outage = isSet ? stop.outage : undefined;
+  const isFixing = useStore(runsStore(session), isOwnFixOpen) && outage !== undefined;
+  const hasTools = isAtWork || isFixing;
+  const isWide = needsMoreRoom(state, stop);
+  const tools = useTools(stop, index, Boolean(leading.homework), hasTools);
   /** The stop in which the reader has asked for the whole cluster. */
   const [wholeAt, setWholeAt] = useState<number>();
   const isWhole = wholeAt === index;
@@ -74,15 +79,14 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
   const replaced = isSet && noteOnReplaced(stop, state.visits.slice(0, index + 1), state.isHomework);
   // The introduction can be read while the cluster starts, unless it names something in that cluster.
   const isReadable = isSet || !(leading.homework || stop.intro?.includes('$'));
-  const outage = isSet ? stop.outage : undefined;
   const hasControl = isSet && stop.control !== undefined && !isWhole;
   // A picture that was not chosen for a plain question might label the answer.
   const isQuiz =
     leading.homework &&
     (stop.question ?? stop.writtenAnswer) &&
     !(isWorkedOn(stop) || stop.do || stop.control || stop.view);
-  const onAgain = leading.homework ? undefined : stop.goal ? onAfresh : () => void restartStop(session);
-  const panels = isAtWork && <Tools key={index} stop={stop} tools={tools} onAgain={onAgain} />;
+  const restart = (): void => void (outage ? rewind(session, 'own') : restartStop(session));
+  const onAgain = leading.homework ? undefined : stop.goal ? onAfresh : restart;
   const words = (
     <div key={`words ${index}`} className={styles.words} ref={toTop}>
       <h1 tabIndex={-1}>{heading ?? stop.name}</h1>
@@ -101,22 +105,15 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
       {state.problems.length > 0 && onAfresh && <Button onClick={onAfresh}>{TASKS.fresh}</Button>}
     </div>
   );
-  return (
+  const frame = (
     <Frame
       words={words}
       index={index}
       holds={leading.homework ? 'homework' : workIn(stop)}
-      isSplit={tools.isSplit && !isAsking(state)}
-      turn={!tools.isDocked ? undefined : tools.tab === 'picture' || !(isAtWork || outage) ? 'picture' : 'tool'}
-      below={
-        outage && tools.isDocked ? (
-          <Boundary resetKey={index}>
-            <OutageTools stop={stop} tools={tools} />
-          </Boundary>
-        ) : (
-          (tools.isSplit || tools.isDocked) && panels
-        )
-      }
+      isWide={isWide}
+      turn={!tools.isDocked ? undefined : tools.tab === 'picture' || !hasTools ? 'picture' : 'tool'}
+      work={hasTools ? { ...tools, isMet: state.phase === 'reached' } : undefined}
+      below={hasTools && <AtWork key={index} />}
       over={
         !leading.homework && (
           <>
@@ -170,9 +167,13 @@ export function CurrentStop({ lesson, header, heading, beforeGoal, still, ...lea
       {(isSet || (leading.homework && !state.isBusy)) && !outage && (
         <Card key={`card ${index}`} stop={stop} isSet={isSet} tools={tools} {...leading} />
       )}
-      {isAtWork && (tools.isSplit ? <Files key={index} stop={stop} tools={tools} /> : !tools.isDocked && panels)}
       {isSet && !isAtWork && !outage && <Record stop={stop} files={lesson.files} />}
     </Frame>
+  );
+  return (
+    <StopTools stop={stop} tools={tools} onAgain={onAgain}>
+      {frame}
+    </StopTools>
   );
 }
 

@@ -5,17 +5,25 @@ import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { LanguageSwitch } from '../../../kit/LanguageSwitch.tsx';
 import { siteHas } from '../../../kit/site-parts.ts';
+import { useMedia } from '../../../kit/use-media.ts';
 import { useVisibleRoom } from '../../../kit/use-visible-room.ts';
 import { useCrop } from './crop.ts';
+import { Desk, type Docking } from './Desk.tsx';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
 import bar from './header.module.css';
 import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
 import { useShortColumn } from './use-short-column.ts';
+import { STACKED, type Tab } from './use-tools.ts';
 
 /** `tasks` are done in the picture, and the terminal only echoes them. */
 export type Held = 'words' | 'tasks' | 'file' | 'terminal' | 'goal' | 'exam' | 'homework' | 'outage';
+
+interface Work extends Docking {
+  readonly tab: Tab;
+  readonly hasBegun?: boolean;
+}
 
 interface FrameProps {
   readonly header: ReactNode;
@@ -25,14 +33,16 @@ interface FrameProps {
   readonly picture: ReactNode;
   /** Lies over the picture. */
   readonly over?: ReactNode;
-  /** Stands below the picture. */
+  /** On a phone, the dock. */
   readonly below?: ReactNode;
+  /** Undefined while the reader has no tools. */
+  readonly work?: Work;
   /** On a phone, whether the picture or what is `below` has the room under the task. */
   readonly turn?: 'picture' | 'tool';
   /** What the reader works with, which decides how the room is shared. */
   readonly holds: Held;
-  /** The terminal's place is below the picture, and not in the column. */
-  readonly isSplit?: boolean;
+  /** The column has a program's long lines. */
+  readonly isWide?: boolean;
   /** The index of the stop, where there are several. */
   readonly index?: number;
   readonly children: ReactNode;
@@ -45,7 +55,8 @@ export function Frame({
   over,
   below,
   turn,
-  isSplit = false,
+  work,
+  isWide = false,
   holds,
   index = 0,
   children,
@@ -53,15 +64,29 @@ export function Frame({
   const crop = useCrop();
   const page = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLDivElement>(null);
-  const column = useRef<HTMLElement>(null);
+  const column = useRef<HTMLDivElement>(null);
+  const isStacked = useMedia(STACKED);
   const isDocked = turn !== undefined;
   useSteadyPicture(page, turn === 'picture' ? index : undefined);
   useVisibleRoom(frame);
   useShortColumn(column, isDocked);
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
-  const tools = below && (
-    <section className={styles.below} aria-label={TEXT.panels.label}>
-      {below}
+  const Column = isStacked ? 'main' : 'div';
+  const inColumn = (
+    <Column ref={column} className={styles.column} data-task="">
+      {words}
+      {children}
+    </Column>
+  );
+  // React Flow leaves a swipe inside `nopan` to the page. A cropped picture has nothing to pan to.
+  const side = (
+    <section
+      className={isDocked && crop ? `${styles.side} nopan` : styles.side}
+      aria-label={TEXT.cluster}
+      inert={turn === 'tool'}
+    >
+      {picture}
+      {over}
     </section>
   );
   return (
@@ -70,7 +95,9 @@ export function Frame({
       className={styles.frame}
       data-turn={turn}
       data-holds={holds}
-      data-split={isSplit}
+      data-shows={work?.tab}
+      data-met={work?.isMet}
+      data-begun={work?.hasBegun}
       data-plain={picture === null}
       style={style}
     >
@@ -93,23 +120,29 @@ export function Frame({
         <LanguageSwitch />
         <EarlierVersion />
       </header>
-      <div ref={page} className={styles.page}>
-        <main ref={column} className={styles.column} data-task="">
-          {words}
-          {children}
-        </main>
-        {!isDocked && tools}
-        {/* React Flow leaves a swipe inside `nopan` to the page. A cropped picture has nothing to pan to. */}
-        <section
-          className={isDocked && crop ? `${styles.side} nopan` : styles.side}
-          aria-label={TEXT.cluster}
-          inert={turn === 'tool'}
-        >
-          {picture}
-          {over}
+      {isStacked ? (
+        <div ref={page} className={styles.page}>
+          {inColumn}
+          {side}
+        </div>
+      ) : (
+        <Desk
+          holds={holds}
+          isWide={isWide}
+          index={index}
+          docking={work}
+          columnRef={column}
+          column={inColumn}
+          picture={picture === null ? null : side}
+        />
+      )}
+      {isDocked && below ? (
+        <section className={styles.below} aria-label={TEXT.panels.label}>
+          {below}
         </section>
-      </div>
-      {isDocked && tools}
+      ) : (
+        below
+      )}
     </div>
   );
 }

@@ -18,9 +18,17 @@ import type { CardProps } from './Card.tsx';
 import card from './card.module.css';
 import { OutageChain } from './OutageChain.tsx';
 import styles from './outage.module.css';
-import { followRuns, type KeptRun, presentRun, pullTrigger, type Remedy, rewind, runsStore } from './outage-runs.ts';
+import {
+  followRuns,
+  isOwnFixOpen,
+  type KeptRun,
+  presentRun,
+  pullTrigger,
+  type Remedy,
+  rewind,
+  runsStore,
+} from './outage-runs.ts';
 import { TEXT } from './outage-text.ts';
-import { Tools } from './Tools.tsx';
 import { useFocus } from './use-focus.ts';
 
 const FASTER = 10;
@@ -43,6 +51,10 @@ export default function OutageCard({
   const chosen = typeof fix === 'number' ? outage.fixes[fix] : undefined;
   const isChoosing = run?.result !== undefined && (fix === undefined || leftRun === run);
   const isJudged = run?.result !== undefined && !isChoosing;
+  const isFixing = isOwnFixOpen(runs);
+  useEffect(() => {
+    if (!isFixing && tools.isDocked && tools.tab !== 'picture') tools.setTab('picture');
+  });
   useFocus(`${fix} ${isBusy} ${run?.result} ${isChoosing}`);
   return (
     <>
@@ -70,24 +82,9 @@ export default function OutageCard({
         )}
       </section>
       {isJudged && run.result === 'prevented' && <Said className={styles.moral} text={stop.say} />}
-      {fix === 'own' && run === undefined ? (
-        !tools.isDocked && <OutageTools stop={stop} tools={tools} />
-      ) : (
-        <Source outage={outage} />
-      )}
+      {!(fix === 'own' && run === undefined) && <Source outage={outage} />}
     </>
   );
-}
-
-/** The reader has tools only while they prepare a fix of their own. */
-export function OutageTools({ stop, tools }: Pick<CardProps, 'stop' | 'tools'>) {
-  const session = useSession();
-  const runs = useStore(runsStore(session));
-  const isAtWork = runs.fix === 'own' && presentRun(runs) === undefined && !runs.isBusy;
-  useEffect(() => {
-    if (!isAtWork && tools.isDocked && tools.tab !== 'picture') tools.setTab('picture');
-  });
-  return isAtWork && <Tools stop={stop} tools={tools} onAgain={() => void rewind(session, 'own')} />;
 }
 
 function Commands({ steps }: { readonly steps: readonly Step[] }) {

@@ -33,6 +33,10 @@ export const runsStore = perSession(() => createImmerStore<Runs>(NO_RUNS));
 /** Undefined until its trigger is pulled. */
 export const presentRun = ({ first, fix, second }: Runs): KeptRun | undefined => (fix === undefined ? first : second);
 
+/** The reader has tools only while they prepare a fix of their own. */
+export const isOwnFixOpen = (runs: Runs): boolean =>
+  runs.fix === 'own' && presentRun(runs) === undefined && !runs.isBusy;
+
 const LOOK_EVERY_MS = 150;
 
 async function whileBusy(session: Session, work: () => Promise<void>): Promise<void> {

@@ -1,5 +1,6 @@
 /** Which of the reader's tools are shown, and what they point at. */
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
 import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
@@ -12,21 +13,33 @@ import type { LessonState } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import type { Tool } from '../../../session/dock-state.ts';
+import { closeDock, leadDock, restoreDock, showTool } from '../../../session/dock.ts';
+import { isShown, soleTool, type Tool } from '../../../session/dock-state.ts';
+import { useView } from '../../../session/selectors.ts';
 import type { Held } from './Frame.tsx';
 
-/** The picture is a tab only on a phone. */
-export type Tab = 'picture' | Exclude<Tool, 'editor'> | 'yaml' | 'cause' | `file/${string}`;
+/** The editor shows one of the stop's files, or a challenge's objects. */
+export type EditorTab = 'yaml' | `file/${string}`;
+
+/** While the dock is closed, the picture is all there is. A solved challenge has its cause in the place of Steps. */
+export type Tab = 'picture' | Exclude<Tool, 'editor'> | 'cause' | EditorTab;
 
 export interface ToolChoice {
-  /** The files stand below the task and the other tabs below the picture. Otherwise all are one row of tabs below the task. */
+  /** The editor stands below the task and the other tools below the picture. Otherwise all stand below the task. */
   readonly isSplit: boolean;
   /** On a phone they take turns with the picture, and their tabs are at the bottom of the screen. */
   readonly isDocked: boolean;
   /** The number of the open task, or -1. */
   readonly task: number;
-  /** The selected tab of the row that has the terminal. */
+  /** The tools that the stop has. */
+  readonly offered: readonly Tool[];
+  /** What the reader has turned to last, apart from an editor that has a place of its own. */
   readonly tab: Tab;
+  readonly editorTabs: readonly EditorTab[];
+  /** What the editor holds, in sight or not. */
+  readonly edited: EditorTab | undefined;
+  /** The reader has run a command in this stop, or is past its first task. */
+  readonly hasBegun: boolean;
   /** The file that is in sight. */
   readonly file: string | undefined;
   /** The number of the open task, if the terminal should have the keyboard for it. */
@@ -36,7 +49,6 @@ export interface ToolChoice {
   /** The picture has its turn because of a command, whose output stands below it. */
   readonly showsResult: boolean;
   readonly mark: string | undefined;
-  readonly element: RefObject<HTMLDivElement | null>;
   setTab(tab: Tab): void;
   setMark(mark: string): void;
   /** On a phone, gives the picture its turn. */
@@ -78,7 +90,7 @@ export function workIn(stop: Stop): Held {
 }
 
 /** A controller's code has to be seen together with its log. */
-const needsMoreRoom = ({ lesson }: LessonState, { edit }: Stop): boolean =>
+export const needsMoreRoom = ({ lesson }: LessonState, { edit }: Stop): boolean =>
   edit !== undefined && Object.values(lesson?.files ?? {}).some(hasControllerCode);
 
 /** Here the column and the picture stand one above the other, as in frame.module.css. */
@@ -90,23 +102,28 @@ const SPLIT = '(min-width: 900px) and (min-height: 560px)';
 interface Chosen {
   readonly index: number;
   readonly task: number;
-  /** The tab that was chosen last, the last of the files, and the last of the others. */
-  readonly tab: Tab;
-  readonly file: string | undefined;
-  readonly panel: Tab;
+  readonly edited: EditorTab | undefined;
   readonly mark?: string;
-  /** Why the picture is in front of that tab, where the two take turns. */
-  readonly picture?: 'chosen' | 'result';
+  readonly showsResult?: boolean;
   readonly hasOpenedTool?: boolean;
 }
 
-const withTab = (chosen: Chosen, tab: Tab | undefined): Chosen =>
-  tab === undefined ? chosen : { ...chosen, tab, ...(fileOf(tab) ? { file: fileOf(tab) } : { panel: tab }) };
+const isEditorTab = (tab: Tab | undefined): tab is EditorTab => tab === 'yaml' || fileOf(tab) !== undefined;
 
-const opened = (chosen: Chosen, tab: Tab): Chosen =>
-  tab === 'picture'
-    ? { ...chosen, picture: 'chosen' }
-    : withTab({ ...chosen, picture: undefined, hasOpenedTool: true }, tab);
+const toolOf = (tab: Exclude<Tab, 'picture'>): Tool => (isEditorTab(tab) ? 'editor' : tab === 'cause' ? 'steps' : tab);
+
+const editorTabsOf = (stop: Stop): EditorTab[] => [
+  ...editedIn(stop).map((name) => `file/${name}` as const),
+  ...(stop.goal ? (['yaml'] as const) : []),
+];
+
+/** The steps would give away what a challenge or homework asks for. */
+function toolsOf(stop: Stop, isHomework: boolean, isMet: boolean): Tool[] {
+  const { goal } = stop;
+  const hasSteps = goal ? isMet && (goal.cause ?? goal.wrongFixes) !== undefined : !isHomework;
+  const editor = editorTabsOf(stop).length > 0 ? (['editor'] as const) : [];
+  return ['terminal', ...editor, 'browser', ...(hasSteps ? (['steps'] as const) : []), 'events', 'rules'];
+}
 
 const CHANGES = /^(sleep|kubectl (apply|create|delete|label|run|scale|set|taint)) /;
 
@@ -114,10 +131,18 @@ const CHANGES = /^(sleep|kubectl (apply|create|delete|label|run|scale|set|taint)
 const onlyChanges = (task: Task | undefined): boolean =>
   task?.solution.every((step) => typeof step !== 'string' || CHANGES.test(step)) === true;
 
-/** Each task opens its tab, but does not hide the terminal while the reader may be reading what the last task printed. */
-export function useTools(stop: Stop, index: number, isHomework: boolean): ToolChoice {
+/** Whether the reader has run a command since the stop's tools appeared. */
+function useHasTyped(isAtWork: boolean): boolean {
+  const typedAt = useStore(terminalsStore(useSession()), (state) => state.typedAt);
+  const [before, setBefore] = useState(typedAt);
+  if (!isAtWork && before !== typedAt) setBefore(typedAt);
+  return isAtWork && typedAt !== before;
+}
+
+/** Leads the dock. Each task opens its tool, but does not hide the terminal while the reader may be reading what the last task printed. */
+export function useTools(stop: Stop, index: number, isHomework: boolean, isAtWork: boolean): ToolChoice {
   const session = useSession();
-  const element = useRef<HTMLDivElement>(null);
+  const dock = useView((view) => view.dock);
   const isCrowded = useLesson((state) => needsMoreRoom(state, stop));
   // Homework lists all tasks at once, which would leave the terminal a few short lines.
   const isSplit = useMedia(SPLIT) && (isCrowded || (isHomework && isWorkedOn(stop)));
@@ -126,58 +151,82 @@ export function useTools(stop: Stop, index: number, isHomework: boolean): ToolCh
   const hasKeys = !useMedia(TOUCH);
   const task = useLesson((state) => (state.preparing === undefined ? openTaskOf(state) : 0));
   const isMet = useLesson(({ phase }) => phase === 'reached');
+  const hasTyped = useHasTyped(isAtWork);
+  const offered = toolsOf(stop, isHomework, isMet);
+  const editorTabs = editorTabsOf(stop);
+  const hasFiles = editedIn(stop).length > 0;
   const open = stop.tasks?.[task];
   const wanted = open && tabFor(stop, open);
-  const [file] = editedIn(stop);
-  const tab = file === undefined ? 'terminal' : (`file/${file}` as const);
-  const first = withTab({ index, task, tab, file, panel: 'terminal', picture: 'chosen' }, wanted);
+  const first: Chosen = { index, task, edited: isEditorTab(wanted) ? wanted : editorTabs[0] };
   const [chosen, choose] = useState(first);
-  if (chosen.index !== index || (chosen.panel === 'cause' && !isMet)) choose(first);
-  else if (chosen.task !== task) {
-    const isReading = chosen.tab === 'terminal' && !isSplit && !onlyChanges(stop.tasks?.[chosen.task]);
-    choose(withTab({ ...chosen, task, mark: undefined }, isReading || isDocked ? undefined : wanted));
-  }
-  // A command or a button may ask the dock for a tool. Which tab has the terminal is for the tasks to say.
-  useEffect(
-    () =>
-      session.view.subscribe(({ dock }, before) => {
-        const { latest } = dock;
-        if (dock !== before.dock && dock.takesKeyboard && latest !== 'terminal' && latest !== 'editor')
-          choose((now) => opened(now, latest));
-      }),
-    [session],
-  );
+  const change = (changes: Partial<Chosen>): void => choose((before) => ({ ...before, ...changes }));
+  if (chosen.index !== index) choose(first);
+  else if (chosen.task !== task) change({ task, mark: undefined });
+  else if (isDocked && dock.isOpen && (chosen.showsResult || !chosen.hasOpenedTool))
+    change({ showsResult: false, hasOpenedTool: true });
+  const setTab = (tab: Tab): void => {
+    change({ showsResult: false, ...(isEditorTab(tab) && { edited: tab }) });
+    if (tab === 'picture') closeDock(session);
+    else showTool(session, toolOf(tab), false);
+  };
+  const setUp = useEffectEvent(() => {
+    const tool = !isSplit && hasFiles && wanted !== 'terminal' ? 'editor' : 'terminal';
+    const maySplit = !isDocked && !isSplit;
+    leadDock(session, { tool, isOpen: !isDocked, isEditorBeside: isSplit && hasFiles, kept: maySplit ? offered : [] });
+    change({ hasOpenedTool: false });
+  });
+  const lacksTool = dock.panes.some((tool) => !offered.includes(tool));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these needs another arrangement.
+  useLayoutEffect(() => setUp(), [index, isSplit, isDocked, hasFiles]);
+  useLayoutEffect(() => (lacksTool ? setUp() : undefined), [lacksTool]);
+  const turnTo = useEffectEvent((before: number) => {
+    restoreDock(session);
+    const isReading = soleTool(dock) === 'terminal' && !isSplit && !onlyChanges(stop.tasks?.[before]);
+    if (wanted && dock.isOpen && !isDocked && !isReading) setTab(wanted);
+  });
+  const last = useRef({ index, task });
+  useLayoutEffect(() => {
+    if (last.current.index === index && last.current.task !== task) turnTo(last.current.task);
+    last.current = { index, task };
+  }, [index, task]);
   // What the last task asked to look for stays marked until another task has a mark of its own.
   const marking = stop.tasks?.slice(0, task < 0 ? undefined : task + 1).findLast(({ mark }) => mark !== undefined);
-  const shown = isDocked && chosen.picture ? 'picture' : isSplit ? chosen.panel : chosen.tab;
-  const shownFile = isSplit ? chosen.file : fileOf(shown);
+  const tool = dock.panes.find((one) => one === dock.latest) ?? dock.panes[0] ?? 'terminal';
+  const ofTool = tool === 'editor' ? (chosen.edited ?? 'terminal') : tool === 'steps' && stop.goal ? 'cause' : tool;
+  const shown = dock.isOpen ? ofTool : 'picture';
+  const shownFile = isShown(dock, 'editor') ? fileOf(chosen.edited) : undefined;
   // Some tasks can be done both in the picture and in a tool.
   const place = isDocked && open && isForPicture(stop, open) && !(shownFile && shown === wanted) ? 'picture' : wanted;
   const isInSight = isDocked ? place === shown : fileOf(place) === undefined || fileOf(place) === shownFile;
   const isTyping = open ? isTyped(stop, open) : stop.goal !== undefined && !isMet;
   return {
-    element,
     isSplit,
     isDocked,
     task,
+    offered,
     tab: shown,
+    editorTabs,
+    edited: chosen.edited,
+    hasBegun: hasTyped || task > 0,
     file: shownFile,
     // A phone has room for one button beside the hint. A request takes that place once the reader has found the tabs.
     wanted: isInSight || (isDocked && stop.request && chosen.hasOpenedTool) ? undefined : place,
-    showsResult: isDocked && chosen.picture === 'result',
-    turn: isTyping && hasKeys && shown !== 'picture' ? task : undefined,
+    showsResult: isDocked && chosen.showsResult === true,
+    turn: isTyping && hasKeys && isShown(dock, 'terminal') ? task : undefined,
     mark: chosen.mark ?? marking?.mark ?? stop.mark,
-    setTab: (other) => choose((before) => opened(before, other)),
-    showResult: () => choose((before) => ({ ...before, picture: 'result' })),
+    setTab,
+    showResult() {
+      if (isDocked) closeDock(session);
+      change({ showsResult: isDocked });
+    },
     run(line) {
-      choose((before) => opened(before, 'terminal'));
-      element.current?.scrollIntoView({ block: 'nearest' });
+      setTab('terminal');
       void runInTerminal(session, line);
     },
-    offer(offered) {
-      choose((before) => opened(before, 'terminal'));
-      terminalsStore(session).setState({ offered });
+    offer(line) {
+      setTab('terminal');
+      terminalsStore(session).setState({ offered: line });
     },
-    setMark: (mark) => choose((before) => ({ ...before, mark })),
+    setMark: (mark) => change({ mark }),
   };
 }
