@@ -167,3 +167,22 @@ for (const [colorScheme, width, height, lang] of [
       .evaluate((all) => [all.scrollWidth - all.clientWidth, all.scrollHeight - all.clientHeight]);
     expect(overflow).toEqual([0, 0]);
   });
+
+test('on a phone, the last picture stays below its heading, however low the window is', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('index.html');
+  await plug(page, 'kind-worker').click();
+  await page.waitForFunction(() => history.state?.tour?.cut !== undefined);
+  await page.evaluate(() => history.replaceState({ tour: { ...history.state.tour, step: 'whole' } }, ''));
+  await page.reload();
+  const title = heading(page, say('visit.steps.whole.title'));
+  const users = page.locator('.react-flow__node[data-id^="users"]').first();
+  await expect(users).toBeInViewport({ ratio: 0.99, timeout: 60_000 });
+  const { y, height } = (await title.boundingBox())!;
+  await expect.poll(async () => (await users.boundingBox())?.y).toBeGreaterThanOrEqual(y + height);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(users).not.toBeInViewport();
+});

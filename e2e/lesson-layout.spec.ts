@@ -29,6 +29,41 @@ test('a challenge keeps its divider when a wide table is printed, and has no sma
   expect(await textBelow(page, 13)).toEqual([]);
 });
 
+test('a lesson has the dock: it is resized, split, maximised and closed by keyboard, and keeps what was typed', async ({
+  page,
+}) => {
+  await page.goto('learn/configmaps.html#1');
+  const dock = page.locator('[data-dock]');
+  const editor = page.getByRole('textbox', { name: say('tasks.file.editor', { name: 'config.yaml' }) });
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.insertText('# mine');
+
+  const { height } = (await dock.boundingBox())!;
+  await page.getByRole('separator', { name: say('dock.height') }).press('ArrowUp');
+  await expect.poll(async () => (await dock.boundingBox())?.height).toBeGreaterThan(height);
+
+  await button(page, say('dock.split')).press('Enter');
+  await page.getByRole('menuitem', { name: say('dock.tools.terminal') }).press('Enter');
+  await expect(editor).toContainText('# mine');
+  await typeLine(page, 'cat config.yaml');
+  await expect(terminalOutput(page)).toContainText('# mine');
+  expect(await overlap(dock, picture(page))).toBe(false);
+
+  await button(page, say('dock.maximise')).press('Enter');
+  await expect.poll(async () => (await dock.boundingBox())?.width).toBe(page.viewportSize()?.width);
+  await button(page, say('dock.restore')).press('Enter');
+  await button(page, say('dock.close')).press('Enter');
+  await expect(dock).toBeHidden();
+  await button(page, say('tasks.file.open', { name: 'config.yaml' })).press('Enter');
+  await expect(editor).toContainText('# mine');
+});
+
+test('an exam’s overview has its terminal and its way on in sight', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/ckad-practice.html?seed=1#1');
+  await expect(page.locator('[data-tool="terminal"]')).toBeInViewport({ ratio: 0.99, timeout: 90_000 });
+  await expect(button(page, say('exam.first'))).toBeInViewport({ ratio: 1 });
+});
+
 test('Continue opens only with the conclusion of its stop', { tag: '@long' }, async ({ page }) => {
   const conclusion = stopAt(builtIn('deployments'), 1).say;
   await page.goto('learn/deployments.html#1');

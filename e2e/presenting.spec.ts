@@ -1,4 +1,6 @@
+import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
+import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { lowerBar, skipToResult, storyPlace } from './bars.ts';
 import { builtIn, shown, stopAt, taskText } from './lesson-text.ts';
 import { apiServer } from './locators.ts';
@@ -136,6 +138,50 @@ test.describe('from the back row', () => {
     await expect(page.locator('header[data-live] [style*="--app-"]').first()).toContainText('shop');
     await expect(page.locator('[data-part="scheduler"]')).toBeInViewport({ ratio: 0.999 });
   });
+
+  test('long output makes the picture smaller, and covers none of it', { tag: '@long' }, async ({ page }) => {
+    await page.goto('index.html?shop');
+    await expect(page.locator('[data-part^="Pod/default/shop"]').first()).toBeVisible();
+    await page.keyboard.press('p');
+    await expect(page.locator('header[data-live]')).toBeVisible();
+    await page.keyboard.press('t');
+    await page.keyboard.type('kubectl describe deployment shop\n');
+    await expect(page.getByRole('log')).toContainText('Events:');
+    const terminal = page.getByRole('region', { name: say('dock.tools.terminal'), exact: true });
+    const heightOfTerminal = async (): Promise<number> => (await terminal.boundingBox())?.height ?? 0;
+    await expect.poll(heightOfTerminal).toBeGreaterThan(250);
+    const output = (await terminal.boundingBox())!;
+    const picture = (await page.locator('[data-view]').boundingBox())!;
+    expect(picture.y).toBeGreaterThanOrEqual(output.y + output.height - 1);
+    expect(picture.height).toBeGreaterThan(250);
+    await button(page, say('dock.maximise')).click();
+    await expect.poll(heightOfTerminal).toBeGreaterThan(500);
+    await button(page, say('dock.restore')).click();
+    await expect.poll(heightOfTerminal).toBe(output.height);
+  });
+
+  // `LESSONS=. npx playwright test presenting -g experiment` tries all lessons that have one.
+  const swept = new RegExp(process.env.LESSONS ?? '/odd-numbers\\.yaml');
+  for (const path of lessonPaths().filter((one) => swept.test(one))) {
+    const id = basename(path, '.yaml');
+    const stops = lessonAt(path).stops.filter(({ control }) => control !== undefined);
+    if (stops.length === 0) continue;
+    test(`no experiment of ${id} is clipped on its slide`, { tag: '@long' }, async ({ page }) => {
+      test.slow();
+      await page.goto(`index.html?seed=1&lesson=${id}`);
+      await button(page, PRESENT).click();
+      await expect(wall(page)).toHaveAttribute('aria-busy', 'false');
+      for (const { name } of stops) {
+        await page.keyboard.press('g');
+        await button(page, name).click();
+        const experiment = page.locator('[data-experiment]');
+        await expect(experiment.locator('[aria-busy="false"]')).toBeVisible({ timeout: 60_000 });
+        await expect.poll(() => experiment.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+        const { y, height } = (await experiment.boundingBox())!;
+        expect((await told(page).boundingBox())?.y).toBeGreaterThanOrEqual(y + height - 1);
+      }
+    });
+  }
 
   test('a student’s question takes three clicks or one command, and Escape returns to the stop', {
     tag: '@long',

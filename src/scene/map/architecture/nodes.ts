@@ -80,6 +80,7 @@ function addGround(map: MapSheet, { name, tray, plate }: NodeLayout): void {
     area: plate,
     handle: rect(0, 0, plate.width - (hasPlug ? PLUG_WIDTH : 0), plate.height),
     label: columnLabel(state, contents, { id, node: name, nodes: [name] }),
+    isActive: contents.roles.concerns(id),
   });
 }
 

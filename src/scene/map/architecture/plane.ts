@@ -42,7 +42,8 @@ function addGround(map: MapSheet, { tray, plate }: PlaneLayout): void {
   const title = state.machine(machines[0] ?? '')?.role === 'outside' ? TEXT.plane.hosted : SHARED.controlPlane.title;
   const style = { isDead, width: plate.width - PLUG_WIDTH - 24, says: isDead ? TEXT.node.isOff : undefined };
   const aliases = machines.filter((name) => !map.contents.nodes.includes(name)).map((name) => `node/${name}`);
-  map.sheet.add('control-plane/plate', plateShape(plate, ['', title], style), { area: plate, aliases });
+  const isActive = aliases.some((id) => map.contents.roles.concerns(id));
+  map.sheet.add('control-plane/plate', plateShape(plate, ['', title], style), { area: plate, aliases, isActive });
 }
 
 /** A person is no component, and has no card. */

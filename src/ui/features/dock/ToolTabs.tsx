@@ -32,9 +32,10 @@ export function ToolTabs({ selected, panelId, first, onSelect }: ToolTabsProps):
   const tabsOf = (tool: Tool): readonly DockTab<string>[] => {
     if (tool === 'editor' && files) return isEditorBeside ? [] : files.tabs;
     const tab = tabOf(tool);
-    // A lesson has few tabs, and its words name them.
-    const keepsLabel = labels?.[tool] !== undefined || (tool === 'terminal' && tabbed !== TOOLS);
-    return [{ ...tab, label: labels?.[tool] ?? tab.label, shrinks: keepsLabel ? undefined : tab.shrinks }];
+    // The tabs that a lesson's words name keep their labels.
+    const keepsLabel = labels?.[tool] !== undefined || tool === 'terminal';
+    const inLesson = { label: labels?.[tool] ?? tab.label, shrinks: keepsLabel ? undefined : ('first' as const) };
+    return [tabbed === TOOLS ? tab : { ...tab, ...inLesson }];
   };
   const tabs = tools.flatMap(tabsOf);
   const select = (id: string): void => {

@@ -1,4 +1,4 @@
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { isIdea } from '../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -6,6 +6,7 @@ import { BulletList } from '../../kit/Prose.tsx';
 import { Spotlight } from '../../lessons/teach/Spotlight.tsx';
 import type { TeachersScreen } from '../../lessons/teach/scene.ts';
 import { STUDENT } from '../../lessons/teach/text.ts';
+import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import styles from './pages.module.css';
 import { Typed } from './Typed.tsx';
@@ -19,6 +20,12 @@ export function FollowedStage({ scene }: { readonly scene: TeachersScreen }) {
   const at = scene.experiment?.visits[0]?.at;
   // A control is tried out on the cluster as it is, which has to have caught up.
   const isTried = usePlayback(({ frameNow, led }) => at !== undefined && led !== undefined && frameNow >= at);
+  const session = useSession();
+  useEffect(() => {
+    // A picture that had to be panned could keep what the teacher does out of sight.
+    session.view.setState({ staging: { room: { fit: 'shrink' } } });
+    return () => session.view.setState({ staging: undefined });
+  }, [session]);
   if (scene.isBlank)
     return (
       <p role="status" className={styles.empty}>

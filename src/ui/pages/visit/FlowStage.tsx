@@ -65,8 +65,8 @@ export default function FlowStage({ tour, room, onDrawn, ...controls }: FlowStag
       onDrawn(false);
     };
   }, [onDrawn]);
-  const renderOver = ({ targets = [] }: VisitScene): ReactNode => (
-    <div className={styles.over}>
+  const renderOver = ({ targets = [], height }: VisitScene): ReactNode => (
+    <div className={styles.over} data-is-panned={height > room.height + 1}>
       <div role="img" aria-label={descriptionOf(targets)} />
       <Targets boxes={targets} {...controls} />
     </div>

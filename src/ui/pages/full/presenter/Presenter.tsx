@@ -19,6 +19,7 @@ import { soleTool } from '../../../session/dock-state.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { useComparison, useMirror, useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
+import { useCrop } from '../../learn/stop/crop.ts';
 import { Notices } from '../parts/Notices.tsx';
 import { Bar } from './Bar.tsx';
 import { ComingHead, Head } from './Head.tsx';
@@ -37,6 +38,8 @@ import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
 import { useRehearsal } from './use-rehearsal.ts';
 import { isLive, narrateDemo, watchForDetours } from './what-if.ts';
+
+const WIDEST_WITH_MARGIN = 1.87;
 
 interface PresenterProps {
   /** The two diagrams of a comparison, which bring their own sentence. */
@@ -63,6 +66,10 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const isComparing = useComparison((state) => state.what !== null);
   const shownTool = useView(({ dock }) => soleTool(dock));
   const hasTerminal = shownTool === 'terminal';
+  const isMaximised = useView(({ dock }) => dock.maximised !== undefined) && hasTerminal;
+  // A picture that fills the slide's width leaves no margin for the buttons in its corner.
+  const crop = useCrop();
+  const isLow = crop !== undefined && crop.width > WIDEST_WITH_MARGIN * crop.height;
   useMarking(isAsking(lesson));
   useRehearsal();
   useLayoutEffect(() => clearWall(session), [session]);
@@ -97,7 +104,7 @@ export default function Presenter({ comparison, below, details }: PresenterProps
           <CommandNote />
         </div>
       )}
-      <div className={styles.columns}>
+      <div className={styles.columns} data-low-picture={isLow} inert={isMaximised}>
         <div
           className={styles.diagram}
           onClickCapture={tool === 'spotlight' ? (event) => aim(session, event) : undefined}

@@ -10,7 +10,10 @@ import type { Session } from '../../../session/session.ts';
 
 /** A command, its one line of output, and the prompt. */
 const FEWEST_ROWS = 3;
-const MOST_ROWS = 18;
+/** The picture keeps more than half of its height. */
+export const MOST_ROWS = 10;
+/** All that the headline leaves. */
+export const MAXIMISED_ROWS = 18;
 /** No more characters than these are needed to fill them. */
 const MOST_READ = 8_000;
 
@@ -60,12 +63,12 @@ export function useStrip<Value>(read: (session: Session) => Value): Value {
 /** The output of a command that only reads, or that fails, is the answer. After a change, the headline and the picture are. */
 export function rowsNow(session: Session): number {
   const { shown, typedAt, size } = terminalsStore(session).getState();
-  if (shown?.editor) return MOST_ROWS;
+  if (shown?.editor) return MAXIMISED_ROWS;
   if (shown === undefined || typedAt?.terminal !== shown.id) return FEWEST_ROWS;
   if (typedAt === foldStore(session).getState().after || hasChangedSinceCommand(session)) return FEWEST_ROWS;
   const lines = linesSinceCommand(session);
   const rows = lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / (size?.columns ?? 80))), 0);
-  return Math.min(MOST_ROWS, Math.max(FEWEST_ROWS, rows));
+  return Math.min(MAXIMISED_ROWS, Math.max(FEWEST_ROWS, rows));
 }
 
 function linesSinceCommand(session: Session): string[] {

@@ -51,12 +51,12 @@ export function Desk({ holds, isWide, index, docking, columnRef, column, picture
   const dock = useView((view) => view.dock);
   const store = draggedStore(session);
   const dragged = useStore(store);
-  const main = useRef<HTMLElement>(null);
+  const left = useRef<HTMLDivElement>(null);
   const isInVi = useStore(terminalsStore(session), ({ shown }) => shown?.editor !== undefined);
   const isEcho = !useHasLongOutput(docking && index) && holds === 'tasks' && dock.latest === 'terminal';
   const isEditing = isInVi || isShown(dock, 'editor') || holds === 'exam';
   const need: Need = dock.panes.length > 1 ? 'panes' : isEditing ? 'editor' : isEcho ? 'echo' : 'terminal';
-  const roomLeft = useRoomLeft(main, columnRef, docking?.isMet ? 'echo' : need, need === 'echo');
+  const roomLeft = useRoomLeft(left, columnRef, docking?.isMet ? 'echo' : need, need === 'echo');
   const isLarge = useMedia('(min-width: 1300px)');
   const isSplit = docking?.isSplit === true;
   const isOpen = docking !== undefined && dock.isOpen;
@@ -91,7 +91,7 @@ export function Desk({ holds, isWide, index, docking, columnRef, column, picture
     </>
   );
   return (
-    <div className={styles.desk} data-has-maximised={isMaximised || undefined}>
+    <main className={styles.desk} data-has-maximised={isMaximised || undefined}>
       <Split
         edge="right"
         pane={side}
@@ -102,7 +102,7 @@ export function Desk({ holds, isWide, index, docking, columnRef, column, picture
         leastLeft="24rem"
         onResize={(width) => store.setState({ picture: `${(100 * width) / innerWidth}%` })}
       >
-        <main ref={main} className={styles.part}>
+        <div ref={left} className={styles.part}>
           <Split
             edge="bottom"
             pane={inColumn}
@@ -118,8 +118,8 @@ export function Desk({ holds, isWide, index, docking, columnRef, column, picture
             </div>
           </Split>
           {!isSplit && wayBack}
-        </main>
+        </div>
       </Split>
-    </div>
+    </main>
   );
 }

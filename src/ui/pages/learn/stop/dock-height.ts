@@ -21,16 +21,16 @@ const ECHO_LINES = 8;
 /** Feedback, a hint or a later task. */
 const UNDER_WAY = '[data-tone="bad"], [data-tone="plain"], [aria-live] > p, [data-state="done"]';
 
-/** The dock's height in pixels. `main` holds the column and the dock. */
+/** The dock's height in pixels. `shared` holds the column and the dock. */
 export function useRoomLeft(
-  main: RefObject<HTMLElement | null>,
+  shared: RefObject<HTMLElement | null>,
   column: RefObject<HTMLElement | null>,
   need: Need,
   staysLow: boolean,
 ): number {
   const [height, setHeight] = useState(200);
   useLayoutEffect(() => {
-    const whole = main.current;
+    const whole = shared.current;
     const words = column.current;
     if (whole === null || words === null) return;
     const measure = (): void => {
@@ -58,7 +58,7 @@ export function useRoomLeft(
       sizes.disconnect();
       changes.disconnect();
     };
-  }, [main, column, need, staysLow]);
+  }, [shared, column, need, staysLow]);
   return height;
 }
 
