@@ -8,11 +8,11 @@ import { textOf } from '../../testing/scenes/flaws.ts';
 import { onWall } from '../../ui/lessons/guide/on-wall.ts';
 import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import '../../words/index.ts';
+import { BAD_SURFACE } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, centre, right, type Size } from '../kit/geometry.ts';
 import { TYPE } from '../kit/scales.ts';
 import type { Box, Scene } from '../kit/scene.ts';
-import { combined } from '../kit/staging.ts';
 import { mapAt } from './index.ts';
 
 const DESK = { width: 1440, height: 540 };
@@ -37,7 +37,7 @@ function look(watched: Watched, room: Size): Scene {
 }
 
 function presented(watched: Watched, step?: Focus['step']): Scene {
-  const staging = combined(onWall(['*']), FREE_PLAY);
+  const staging = onWall(['*']);
   const focus = { staging, step, hasControls: true, isLive: true, choices: { layers: 'traffic,components' } };
   const scene = answered(mapAt('map'), watched, focus, SLIDE);
   expect(scene.height).toBeLessThanOrEqual(SLIDE.height + 1);
@@ -78,6 +78,48 @@ it('a slide spells the rules out while its sentence is about them, and moves no 
   expect(wordsOf(during, 'rule-card').join()).toContain('10.244.');
   const columnsOf = (scene: Scene): number[][] => named(scene, 'tray/').map(({ x, y, width }) => [x, y, width]);
   expect(columnsOf(during)).toEqual(columnsOf(before));
+});
+
+it('on a slide, other workloads make way for the rules, and remain as records', () => {
+  const watched = running();
+  for (const name of ['api', 'cache']) watched.cluster.apply(manifestsOf({ name, replicas: 2 }));
+  watched.cluster.advance(20_000);
+  const before = presented(watched);
+  const step = { actors: ['kube-proxy@kind-worker'], parts: [], objects: ['Service/default/api'], messages: [] };
+  const during = presented(watched, step);
+  expect(named(during, 'rule-card')[0]?.action).toMatchObject({ service: 'default/api' });
+  expect(named(during, 'Deployment/')).toHaveLength(3);
+  expect(named(during, 'tray/').map(({ x }) => x)).toEqual(named(before, 'tray/').map(({ x }) => x));
+});
+
+it('a failing pod is red whatever its version, and keeps the telling part of a long reason', () => {
+  const watched = running();
+  watched.cluster.run(
+    `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"nginx:1.28","envFrom":[{"configMapRef":{"name":"absent"}}]}]}}}}'`,
+  );
+  watched.cluster.advance(30_000);
+  for (const scene of [...[DESK, LOW, PHONE].map((room) => look(watched, room)), presented(watched)]) {
+    const fills = named(scene, 'Pod/').map(({ marks }) => marks.find((mark) => mark.type === 'rect')?.fill);
+    expect(fills.filter((fill) => fill === BAD_SURFACE)).toHaveLength(1);
+    expect(wordsOf(scene, 'word/').join()).toContain('ConfigError');
+  }
+});
+
+it('on a phone, the API server lists the pods of a lone workload, and the agents are named once', () => {
+  const scene = look(running(), { width: 388, height: 612 });
+  expect(scene.height).toBeLessThanOrEqual(612);
+  expect(named(scene, 'record/Pod/')).toHaveLength(3);
+  expect(wordsOf(scene, 'name/')).toEqual(['kube-proxy', 'kubelet', 'runtime']);
+});
+
+it('twelve workloads fit above the dock, and the users’ Service has its sign', () => {
+  const watched = running();
+  for (let i = 0; i < 11; i++) watched.cluster.apply(manifestsOf({ name: `part-${i}`, replicas: 1 }));
+  watched.cluster.run('kubectl scale deployment web --replicas=1');
+  watched.cluster.advance(40_000);
+  const scene = look(watched, DESK);
+  expect(scene.height).toBeLessThanOrEqual(DESK.height);
+  expect(wordsOf(scene, 'Service/default/web')).toEqual(['Service web']);
 });
 
 it.each([3, 5])('each of %i etcd members stands on the plate of its machine', (etcdMembers) => {

@@ -3,24 +3,29 @@ import { memo, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { prefersReducedMotion } from '../../client/client.ts';
 import { markShapes } from '../../scene/kit/drawing/shapes.ts';
-import { type Point, pathOf } from '../../scene/kit/geometry.ts';
+import { type Point, pathOf, type Size } from '../../scene/kit/geometry.ts';
+import { DURATION_MS } from '../../scene/kit/scales.ts';
 import type { Box } from '../../scene/kit/scene.ts';
 import { travelMs } from '../../scene/kit/travel.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
+import { appear, appearAfterGlide } from './appear.ts';
 import styles from './Diagram.module.css';
 import type { FlowNode } from './flow.ts';
 import { hasOwnTabStop, isShownBy, isWalkable, objectKeyOf, tabStopStore } from './keyboard.ts';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
 export const BoxNode = memo(function BoxNode({ data }: NodeProps<FlowNode>): ReactNode {
-  const { box, way, appearsAt, foot } = data;
+  const { box, way, appearsAt, awaitsGlide, from, foot } = data;
   const picture = useRef<SVGSVGElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
   useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
   useLayoutEffect(() => appear(picture.current, appearsAt), [appearsAt]);
+  useLayoutEffect(() => appearAfterGlide(picture.current, awaitsGlide), [awaitsGlide]);
+  const { width, height } = box;
+  useLayoutEffect(() => stretch(picture.current, { width, height }, from), [from, width, height]);
   const stage = useStoreApi();
   useLayoutEffect(() => {
     const element = picture.current?.parentElement;
@@ -40,7 +45,14 @@ export const BoxNode = memo(function BoxNode({ data }: NodeProps<FlowNode>): Rea
   }, [stage, foot]);
   return (
     <>
-      <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">
+      <svg
+        ref={picture}
+        className={styles.picture}
+        data-stretches={from && true}
+        width={box.width}
+        height={box.height}
+        aria-hidden="true"
+      >
         {!isWalkable(box) && box.tooltip && isShortened(box) && <title>{box.tooltip}</title>}
         <Shapes shapes={box.marks.flatMap(markShapes)} />
       </svg>
@@ -103,13 +115,14 @@ function Target({ box }: { readonly box: Box }): ReactNode {
   );
 }
 
-const FADE_MS = 150;
-
-/** Keeps a caption out of sight until a moment of real time. */
-function appear(element: Element | null, at = 0): void {
-  const delay = at - performance.now() - FADE_MS;
-  if (delay > 0 && !prefersReducedMotion())
-    element?.animate({ opacity: [0, 1] }, { delay, duration: FADE_MS, fill: 'backwards' });
+/** It has the timing of the glide, which the style sheet gives to every box. */
+function stretch(element: Element | null, { width, height }: Size, from: Size | undefined): void {
+  if (from === undefined || prefersReducedMotion()) return;
+  const start = `scale(${from.width / width}, ${from.height / height})`;
+  element?.animate(
+    { transform: [start, 'none'] },
+    { duration: DURATION_MS.slow, easing: 'cubic-bezier(0.3, 0, 0.2, 1)' },
+  );
 }
 
 /** A large pod sets out no higher than its record, so that it does not cover the others, and grows on the way. */

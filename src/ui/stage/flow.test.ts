@@ -108,3 +108,35 @@ test('a caption appears when its pod has arrived, also if its words change meanw
   expect(traveller?.arrivesAt).toBeGreaterThan(0);
   expect([caption?.appearsAt, other?.appearsAt]).toEqual([traveller?.arrivesAt, undefined]);
 });
+
+test('on the map, a new layout glides as a whole, and its lines and new boxes wait for that', () => {
+  const elements = new FlowElements();
+  const table = { caption: '', head: [], rows: [] };
+  const layOut = (width: number, now: number, ...more: Box[]): void => {
+    const all = [
+      box('tray', { layer: 'frame', width }),
+      box('plate', { x: width, isFixed: true }),
+      box('line', { layer: 'card', x: width }),
+      ...more,
+    ];
+    elements.follow({ boxes: all, wires: [{ ...wire, points: [{ x: width, y: 0 }] }], table }, 'next', now);
+    elements.advance();
+  };
+  const gliding = (): string[] => elements.nodes.filter(({ style }) => style === undefined).map(({ id }) => id);
+  const late = (now: number): string[] =>
+    [...elements.nodes, ...elements.edges].filter(({ data }) => data?.awaitsGlide === now).map(({ id }) => id);
+  layOut(100, 0);
+  layOut(200, 1_000, box('new'));
+  expect(gliding()).toEqual(['tray', 'plate']);
+  expect(elements.nodes[0]?.data.from).toEqual({ width: 100, height: 20 });
+  expect(late(1_000)).toEqual(['line', 'new', 'w']);
+
+  // Neither a small change glides, nor one that follows another, as during a drag.
+  for (const [width, now] of [
+    [204, 2_000],
+    [300, 2_100],
+  ] as const) {
+    layOut(width, now);
+    expect([...gliding(), ...late(now)]).toEqual([]);
+  }
+});

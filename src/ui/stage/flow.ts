@@ -1,8 +1,10 @@
 /** Scenes as React Flow's nodes and edges. What did not change keeps its identity, so it is not rendered again. */
 import { type Edge, type Node, Position } from '@xyflow/react';
-import { bottom, type Point, pathOf } from '../../scene/kit/geometry.ts';
+import { bottom, type Point, pathOf, type Size } from '../../scene/kit/geometry.ts';
+import { DURATION_MS } from '../../scene/kit/scales.ts';
 import type { Box, Layer, Scene, Wire } from '../../scene/kit/scene.ts';
 import { MOST_TRAVELLERS, travelMs, wayOf } from '../../scene/kit/travel.ts';
+import { moveOf, shiftOf } from './rearranging.ts';
 
 export type FlowNode = Node<{
   readonly box: Box;
@@ -12,13 +14,20 @@ export type FlowNode = Node<{
   readonly arrivesAt: number;
   /** For a caption: the real time at which its pod arrives. */
   readonly appearsAt?: number;
+  /** It appears after the glide that was planned at this real time. */
+  readonly awaitsGlide?: number;
+  /** The size from which it stretches while it glides. */
+  readonly from?: Size;
   /** For a pinned box: where the lowest of them ends. */
   readonly foot?: number;
 }>;
-export type FlowEdge = Edge<{ readonly wire: Wire }>;
+export type FlowEdge = Edge<{ readonly wire: Wire; readonly awaitsGlide?: number }>;
 
 /** How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. */
 export type Succession = 'first' | 'view' | 'jump' | 'next';
+
+/** How the map takes a new layout. Other views leave that to each box. */
+type Rearranging = 'glides' | 'at-once';
 
 interface Change {
   /** About the number of SVG elements that it touches. */
@@ -36,6 +45,9 @@ const BUSY_TRAVELLERS = 4;
 const MOST_GLIDING = 40;
 /** When rows or columns move, their pods must stay in them. Up to so many boxes then glide together, and beyond it none. */
 const MOST_GLIDING_TOGETHER = 150;
+
+/** In pixels. A smaller change of the map's layout is not worth a glide. */
+const LEAST_GLIDE = 16;
 
 /** Each animated box is a layer of its own. Above all others, a traveller does not split them into layers too. */
 const DEPTHS: Readonly<Record<Layer | 'wire' | 'traveller', number>> = {
@@ -62,34 +74,43 @@ export class FlowElements {
   readonly #changes = new Map<string, Change>();
   #scene: Pick<Scene, 'boxes' | 'wires'> = { boxes: [], wires: [] };
   #portion = PORTION;
+  #rearrangedAt = Number.NEGATIVE_INFINITY;
 
   get isBehind(): boolean {
     return this.#changes.size > 0;
   }
 
   /** Notes what differs between a scene and what is shown. `now` is real time. */
-  follow(scene: Pick<Scene, 'boxes' | 'wires'>, succession: Succession, now: number): void {
+  follow(scene: Pick<Scene, 'boxes' | 'wires' | 'table'>, succession: Succession, now: number): void {
     this.#scene = scene;
+    const shift = succession === 'view' ? 0 : this.#shiftOfFrames(scene.boxes);
+    const rearranging = shift > 0 && scene.table ? this.#rearrange(shift, scene.boxes.length, now) : undefined;
     const changes = new Map([
       ...removals('wire', this.#edges, scene.wires, succession),
       ...removals('box', this.#nodes, scene.boxes, succession),
-      ...this.#boxChanges(scene.boxes, succession, now),
-      ...this.#wireChanges(scene.wires),
+      ...this.#boxChanges(scene.boxes, succession, now, rearranging),
+      ...this.#wireChanges(scene.wires, rearranging === 'glides' ? now : undefined),
     ]);
     for (const key of this.#changes.keys()) if (!changes.has(key)) this.#changes.delete(key);
     // A change that is waiting keeps its turn.
     for (const [key, change] of changes) this.#changes.set(key, change);
     const weight = [...changes.values()].reduce((sum, change) => sum + change.weight, 0);
-    const isWhole = succession !== 'view' && this.#wouldTear(scene.boxes);
-    this.#portion = isWhole ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
+    // When the layout changes, a portion would show parts of two layouts on top of each other.
+    this.#portion = shift > 0 ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
   }
 
-  /** When the layout changes, a portion would show parts of two layouts on top of each other. */
-  #wouldTear(boxes: readonly Box[]): boolean {
-    return boxes.some(({ id, layer, x, y, width, height }) => {
-      const old = layer === 'frame' ? this.#nodes.get(id)?.data.box : undefined;
-      return old !== undefined && (x !== old.x || y !== old.y || width !== old.width || height !== old.height);
-    });
+  #shiftOfFrames(boxes: readonly Box[]): number {
+    return boxes.reduce((most, box) => {
+      const old = box.layer === 'frame' ? this.#nodes.get(box.id)?.data.box : undefined;
+      return old === undefined ? most : Math.max(most, shiftOf(old, box));
+    }, 0);
+  }
+
+  /** While the reader drags a pane, one layout follows another, and the map keeps up with the pointer. */
+  #rearrange(shift: number, count: number, now: number): Rearranging {
+    const isCalm = now - this.#rearrangedAt > DURATION_MS.slow;
+    this.#rearrangedAt = now;
+    return isCalm && shift >= LEAST_GLIDE && count <= MOST_GLIDING_TOGETHER ? 'glides' : 'at-once';
   }
 
   /** Makes the next portion of the changes. */
@@ -105,7 +126,12 @@ export class FlowElements {
     this.edges = inOrder(this.#edges, this.#scene.wires, this.edges);
   }
 
-  #boxChanges(boxes: readonly Box[], succession: Succession, now: number): [string, Change][] {
+  #boxChanges(
+    boxes: readonly Box[],
+    succession: Succession,
+    now: number,
+    rearranging: Rearranging | undefined,
+  ): [string, Change][] {
     const changed = boxes.flatMap(({ tiles: _paintedElsewhere, ...box }) => {
       const old = this.#nodes.get(box.id)?.data;
       return isSame(old?.box, box) ? [] : { box, old };
@@ -123,10 +149,13 @@ export class FlowElements {
       const way = possible && travellers++ < MOST_TRAVELLERS ? possible : undefined;
       const arrivesAt = way === undefined ? (old?.arrivesAt ?? 0) : now + travelMs(pathOf([...way, box]));
       if (way !== undefined) arrivals.set(box.id, arrivesAt);
-      const appearsAt = arrivals.get(box.waitsFor) ?? old?.appearsAt;
       const isTravelling = arrivesAt > now;
+      const move = rearranging === 'glides' && !isTravelling ? moveOf(old?.box, box) : undefined;
+      const appearsAt = arrivals.get(box.waitsFor) ?? old?.appearsAt;
+      const awaitsGlide = move?.isLate ? now : old?.awaitsGlide;
       const { id, x, y, width, height, layer, marks } = box;
-      const isAtOnce = succession === 'first' || isTravelling || box.isFixed || (isCrowded && jumps(box));
+      const isStill = rearranging ? (move?.isLate ?? true) : box.isFixed || (isCrowded && jumps(box));
+      const isAtOnce = succession === 'first' || isTravelling || isStill;
       const element: FlowNode = {
         id,
         type: 'box',
@@ -138,23 +167,25 @@ export class FlowElements {
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
         ...(box.connectsFrom !== undefined && { className: 'nopan' }),
-        data: { box, way, arrivesAt, appearsAt, ...(box.isPinned && { foot }) },
+        data: { box, way, arrivesAt, appearsAt, awaitsGlide, from: move?.from, ...(box.isPinned && { foot }) },
       };
       return [`box ${id}`, { weight: marks.length + (old ? 1 : 3), apply: () => this.#nodes.set(id, element) }];
     });
   }
 
-  #wireChanges(wires: readonly Wire[]): [string, Change][] {
+  #wireChanges(wires: readonly Wire[], glide: number | undefined): [string, Change][] {
     return wires.flatMap((wire): [string, Change][] => {
       const { id, from: source, to: target } = wire;
-      if (isSame(this.#edges.get(id)?.data?.wire, wire)) return [];
+      const old = this.#edges.get(id)?.data;
+      if (isSame(old?.wire, wire)) return [];
+      const awaitsGlide = (isSame(old?.wire.points, wire.points) ? undefined : glide) ?? old?.awaitsGlide;
       const element: FlowEdge = {
         id,
         type: 'wire',
         source,
         target,
         zIndex: DEPTHS.wire,
-        data: { wire },
+        data: { wire, awaitsGlide },
         ariaRole: 'presentation',
         domAttributes: { 'aria-hidden': true },
       };

@@ -26,6 +26,7 @@ import { type Note, notesOf } from './notes.ts';
 import { byArrival, type Call, callsAmong, enteredFirst, inOrder, settledOrder } from './order.ts';
 import { type Plane, planeOf } from './plane.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
+import { presentedRow } from './presented-rules.ts';
 import { type RegisteredNodes, registeredNodes } from './registered.ts';
 import { hasPods, homesIn, type Row, rowsOf, rowWith } from './rows.ts';
 import { upgradeTargetOf } from './versions.ts';
@@ -200,7 +201,10 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     roomAround(focus).isSteady && wanted.nodes === undefined
       ? steadyColumns(sheet, rows, { needed, chosen: chosen.map((key) => nodeOf(state, key)), important })
       : undefined;
-  const drawnRows = shownRows.filter((row) => row !== system && hasSomethingToShow(row, parts));
+  const service = services.find((one) => selected.includes(keyIn(one)) || hasRules(one));
+  const ownRows = shownRows.filter((row) => row !== system && hasSomethingToShow(row, parts));
+  const alone = parts.has('rules') && parts.has('apiserver') ? presentedRow(sheet, ownRows, service) : undefined;
+  const drawnRows = alone ? [alone] : ownRows;
   const registered = registeredNodes(state);
   const agents = AGENTS.filter((agent) => parts.has(agent));
   return {
@@ -208,7 +212,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     roles: new Roles(focus),
     waits,
     rows: drawnRows,
-    plannedRows: (roomAround(focus).isSteady ? all.filter((row) => hasPods(row) && !row.isSystem) : drawnRows).length,
+    plannedRows: (roomAround(focus).isSteady && !alone ? all.filter((row) => hasPods(row) && !row.isSystem) : drawnRows)
+      .length,
     system,
     order: settledOrder(all, state.now, focus.memory?.order),
     rowIds: all.map(({ id }) => id),
@@ -227,9 +232,9 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
         )
       : undefined,
     agents,
-    calls,
+    calls: alone ? [] : calls,
     shelf: sheet.choice('shelf') === 'hidden' ? [] : shelfOf(sheet, parts, others, shownRows),
-    service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),
+    service,
     users,
     way,
     requests,

@@ -156,7 +156,7 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
     const place = lowered(foot ? pagerInFoot(shelf) : pagerOf(shelf, hasLine ? widthOf(words) + GAP : undefined));
     const isFirst = hasLine && isInServer(map) && !foot;
     const area = isFirst ? { ...place, x: shelf.room.x } : place;
-    const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), colour: SOFT };
+    const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), shortest: `+${left}`, colour: SOFT };
     sheet.add(
       'shelf',
       isFirst ? noteText(leftOf(area), note, area.width) : noteText(rightOf(area), note, area.width, 'end'),

@@ -17,6 +17,7 @@ import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { fitting, GAP, widthOf } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { namesAgentInstead } from './agents.ts';
 import { type MapDrawing, type MapSheet, noteText, noteWidth, selecting } from './shared.ts';
@@ -29,6 +30,7 @@ export function addNodes(map: MapDrawing): void {
   const { parts } = contents;
   const pod = parts.has('causes') && (parts.has('capacity') || sheet.focus.step) ? judgedPod(sheet) : undefined;
   const decision = pod && decisionFor(sheet, pod);
+  const hasZones = platesNameZones(map);
   // Lessons and figures can point at all nodes together.
   sheet.backdrop(
     'workers',
@@ -46,12 +48,21 @@ export function addNodes(map: MapDrawing): void {
       continue;
     }
     const verdict = pod && decision && verdictOn(pod, decision, column);
-    addPlate(map, column, verdict);
-    addNotes(map, column, verdict);
+    addPlate(map, column, verdict, hasZones);
+    addNotes(map, column, verdict, hasZones);
   }
 }
 
-function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefined): void {
+/** Nodes in different zones say so on their plates, if all of those have the room. */
+function platesNameZones({ sheet, contents, layout }: MapDrawing): boolean {
+  const open = layout.columns.filter(({ node }) => node !== undefined);
+  const hasRoom = ({ node, zone = '', plate }: PlacedColumn): boolean =>
+    widthOf(`${TEXT.node.kind} ${node}`, true, px(TYPE.m)) + widthOf(zone) + 3 * INDENT + PLUG_WIDTH <= plate.width;
+  const zones = new Set(contents.nodes.map((node) => sheet.state.machine(node)?.zone));
+  return isUncomposed(sheet.focus) && zones.size > 1 && open.every(hasRoom);
+}
+
+function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefined, hasZone: boolean): void {
   const { sheet, contents, layout } = map;
   const { state } = sheet;
   const { id, node, nodes, plate } = column;
@@ -73,6 +84,9 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
     node === undefined
       ? plateShape(plate, group, { isDead, width, fill: FOLDED_BAR })
       : plateShape(plate, [kind, form(node)], { isDead, width, says: isDead ? TEXT.node.isOff : undefined });
+  const zone = hasZone && node !== undefined && !isDead ? column.zone : undefined;
+  const end = point(plate.x + INDENT + width - px(SPACE[1]), centre(plate).y);
+  const aside = zone !== undefined && text(end, zone, { width, align: 'end', colour: ON_PLATE_SOFT });
   if (isDead) map.drawn.red.add(id);
   map.drawn.spots.set(id, point(plate.x + 4, plate.y + 2));
   const ofFold: BoxOptions = {
@@ -81,7 +95,7 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
     tooltip: nodes.slice(0, 30).join(', '),
   };
   const isLit = verdict?.colour === BRAND || (layout.side !== 'plane' && contents.roles.concerns(id));
-  sheet.add(id, [isLit && box(inset(plate, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }), drawing], {
+  sheet.add(id, [isLit && box(inset(plate, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }), drawing, aside], {
     area: plate,
     handle: rect(0, 0, plate.width - (hasPlug ? forPlug : 0), plate.height),
     glides: true,
@@ -131,10 +145,11 @@ export function addPlug({ sheet, contents, drawn }: MapSheet, machine: string, w
 }
 
 /** As many as fit into one line. The scheduler's verdict comes first, unless the node is in trouble. */
-function addNotes(map: MapDrawing, column: PlacedColumn, verdict: Note | undefined): void {
+function addNotes(map: MapDrawing, column: PlacedColumn, verdict: Note | undefined, hasZone: boolean): void {
   const { sheet, contents, layout } = map;
   if (layout.notes.height === 0 || namesAgentInstead(map, column)) return;
-  const own = nodeNotesOf(sheet, contents, column, layout.plane !== undefined);
+  const isOnPlate = ({ words }: Note): boolean => hasZone && column.node !== undefined && words === column.zone;
+  const own = nodeNotesOf(sheet, contents, column, layout.plane !== undefined).filter((note) => !isOnPlate(note));
   const isUrgent = ({ colour }: Note): boolean => colour === BAD;
   const all = [...own.filter(isUrgent), ...(verdict ? [verdict] : []), ...own.filter((note) => !isUrgent(note))];
   const room = column.area.width - 2 * GAP;

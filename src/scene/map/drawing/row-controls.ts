@@ -105,7 +105,7 @@ export function addBand({ sheet, layout }: MapDrawing, row: PlacedRow, line: Rec
       ? { words: `${troubled}/${countOf(elsewhere)}`, colour: BAD }
       : { words: elsewhere.length > 0 ? `+${countOf(elsewhere)}` : '', colour: SOFT };
   const drawing = [
-    layout.side === 'none' && box(line, { radius: 10, fill: CANVAS }),
+    layout.side === 'none' && !row.table && box(line, { radius: 10, fill: CANVAS }),
     icon(point(line.x + 12, centre(line).y), folded ? 'next' : 'down', 18, SOFT),
     named(point(line.x + 28, centre(line).y), kind, name, {
       width: line.width - 80,

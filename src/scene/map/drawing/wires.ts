@@ -139,6 +139,8 @@ function addWriting(map: MapDrawing, column: PlacedColumn): void {
   const x = [rule.x + px(54), rule.x + px(14), Math.max(proxy.x, rule.x) + px(6)]
     .filter((one) => one > proxy.x)
     .find(isFree);
+  // The way around to a row of dots would seem to end at the Service's sign. Both its ends are lit anyway.
+  if (x === undefined && layout.isOnAxis && !layout.rules.hasCards) return;
   const edge = column.area.x + 3;
   const { y } = centre(proxy);
   const level = rule.y + Math.min(rule.height, CARD.head) / 2;

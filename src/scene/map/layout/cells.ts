@@ -74,9 +74,9 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
     if (!isUncomposed(sheet.focus)) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
-    const hasNames = row.isThin || usually.items.every(({ caption }) => caption);
+    const staysPut = row.isThin || layout.isOnAxis || usually.items.every(({ caption }) => caption);
     if (words === 0)
-      return hasNames || usually.summary?.y !== usually.items[0]?.area.y ? usually : packedLeft(usually, room);
+      return staysPut || usually.summary?.y !== usually.items[0]?.area.y ? usually : packedLeft(usually, room);
     if (roomForWords(usually) >= words) return usually;
     const packed = packedLeft(usually, room);
     const forms = [usually, packed, ...(own.length > 2 ? [inCounts()] : [])];

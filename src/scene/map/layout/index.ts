@@ -13,14 +13,16 @@ import { nodeStatus } from '../../kit/status.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
+import { presentsRules } from '../contents/presented-rules.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed, RECORD_PITCH, TABLE_LINE } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentName, agentsLayoutOf } from './agents.ts';
 import { headOf, PAD, type PlaneLayout, planeBeside, recordsIn, roomBelowRows } from './plane.ts';
 import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
-import { CARD, cardHeight, presentsRules, type RulesLayout, rulesLayoutOf } from './rules.ts';
+import { CARD, cardHeight, type RulesLayout, rulesLayoutOf } from './rules.ts';
 import { chipSize, placeShelf, type ShelfLayout } from './shelf.ts';
 import { withTables } from './table.ts';
 import { linesBelow, withoutRecords, withTablesBelow } from './table-below.ts';
@@ -67,7 +69,7 @@ const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, forAll: 400,
 const PLANE = { least: 380, most: 600 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
-const BELOW_PLATES = { usual: 20, steady: 10 };
+const BELOW_PLATES = { usual: 20, tight: 10 };
 /** Below this height, everything above and below the rows is as low as it can be. */
 const LOW_SHEET = 640;
 const HIGH_FOR_ONE_ROW = 340;
@@ -141,7 +143,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     (parts.has('status') && nodes.some(isUnwell));
   const makesRoomForRules = contents.plannedRows === 1 && presentsRules(sheet.focus);
   // On a phone, they share the line below the agents with those agents' names.
-  const sharesNotes = isSteady === true && isBelow && agents.form === 'icons' && agentNames.length > 0;
+  const haveAgents = agentNames.length > 0 && shown.every(({ node = '' }) => sheet.state.machine(node));
+  const sharesNotes = isSteady === true && isBelow && agents.form === 'icons' && haveAgents;
   const notesHeight = plateHeight > 0 && hasNotes && !makesRoomForRules && !sharesNotes ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
@@ -157,7 +160,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   // The list of a story's steps takes its room from the pods, and leaves the control plane its name.
   const isLowForList = sheet.focus.chain?.isOpened === true && !isSteady && (fit.fullHeight ?? 0) >= LOW_SHEET;
   const lacksPlates = isTight && !(isLowForList && contents.plannedRows === 1);
-  const lastMargin = isSteady ? BELOW_PLATES.steady : BELOW_PLATES.usual;
+  const lastMargin = isUncomposed(sheet.focus) ? BELOW_PLATES.tight : BELOW_PLATES.usual;
   const head = isBeside && plane ? headOf(sheet, plane, side, isLow) : { top: 0, recordsTop: 0, end: 0 };
   const leastTop = Math.max(topHeightOf(sheet, contents, { isLow, spare: 0, isSnug: true }).height, head.top) + GAP;
   const machinery = isBelow ? leastTop + nodesFoot + plateHeight + heightBelow(plane, lacksPlates, GAP) : 0;
@@ -193,8 +196,11 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const plateY = rowsEnd + foot;
 
   const isCentred = rules.hasCards && rules.form !== 'dots' && contents.plannedRows === 1;
+  const isLoneBeside = isBeside && contents.plannedRows === 1 && rules.form === 'dots' && isUncomposed(sheet.focus);
   const isOnAxis =
-    hasRuleDots && contents.calls.length === 0 && (rules.hasCards ? isCentred && rules.form === 'above' : lines > 0);
+    hasRuleDots &&
+    contents.calls.length === 0 &&
+    (rules.hasCards ? isCentred && rules.form === 'above' : lines > 0 || isLoneBeside);
   const ruleXIn = ({ width }: Rect): number => {
     if (isOnAxis && width >= nodeWidth) return width / 2;
     if (isCentred && width >= nodeWidth) return CARD.margin + rules.cardWidth / 2;

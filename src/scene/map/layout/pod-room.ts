@@ -26,8 +26,10 @@ export interface PodRoom {
 
 const MARGIN = 6;
 const NARROW_NODE = 200;
+const WIDE_NODE = 300;
 /** The arrow from kube-proxy to its card runs here. */
 const FOR_ARROW = px(24);
+const PAST_ARROW = px(34);
 const INDENT = { beside: 60, usual: 40, thin: 24 };
 
 export function podRoomIn(layout: Layout, row: PlacedRow, column: PlacedColumn, given: CellRoom): PodRoom {
@@ -44,14 +46,14 @@ export function podRoomIn(layout: Layout, row: PlacedRow, column: PlacedColumn, 
   );
 
   const [ofThin, most] = isIndented ? [INDENT.usual, INDENT.beside] : [INDENT.thin, INDENT.usual];
-  const usual = row.isStrung && area.width < NARROW_NODE ? 0 : row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
+  const usual = row.isStrung && area.width < WIDE_NODE ? 0 : row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
   const isBelowDots = layout.hasRuleDots && !isBelowCards && !isIndented;
   const pastDots = isBelowDots ? Math.min(ruleX + INDENT.thin - whole.x, 0.3 * whole.width) : 0;
   const opensRules = form === 'beside' && !row.isThin && !isPool;
   return {
     whole,
     besideCard: opensRules ? from(area.x + CARD.margin + cardWidth + px(given.hasCalls ? 14 : 6)) : undefined,
-    indent: Math.max(usual, pastDots),
+    indent: Math.max(usual, pastDots, layout.isOnAxis && form === 'above' ? PAST_ARROW : 0),
     ruleX: isIndented ? ruleX : undefined,
   };
 }

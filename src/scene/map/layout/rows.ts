@@ -8,6 +8,7 @@ import { summaryOf } from '../../kit/summaries.ts';
 import { type Bar, hasRules } from '../contents/bars.ts';
 import type { Chip } from '../contents/chips.ts';
 import type { Contents, Remark, ShownRow } from '../contents/index.ts';
+import { presentsRules } from '../contents/presented-rules.ts';
 import { canHaveHeading, hasPods } from '../contents/rows.ts';
 import {
   BAR_PITCH,
@@ -23,7 +24,7 @@ import {
 } from '../measures.ts';
 import { isUncomposed } from '../parts.ts';
 import { placeRemarks } from './remarks.ts';
-import { presentsRules, type RulesLayout } from './rules.ts';
+import type { RulesLayout } from './rules.ts';
 import { chipSize, usualChips } from './shelf.ts';
 import type { RowTable } from './table.ts';
 
@@ -160,7 +161,8 @@ export function placeRows(
     return lowered(cells, hasRoomForNamesBeside(sheet, contents, room) ? CELLS.least : CELLS.withWords, form);
   }
   const fitsAs = (form: Form): boolean => spareWith(at(CELLS.thinnest, form)) >= 0;
-  const givesUpLine = isUncomposed(sheet.focus) && contents.plane && !fitsAs('thin') && fitsAs('thinnest');
+  const givesUpLine =
+    isUncomposed(sheet.focus) && contents.plane && !fitsAs('thin') && (fitsAs('thinnest') || room.side.kind === 'none');
   const form = givesUpLine ? 'thinnest' : 'thin';
   const thinSpare = spareWith(at(CELLS.thinnest, form));
   const thin = clamp(CELLS.thinnest + Math.floor(thinSpare / count), CELLS.thinnest, CELLS.thin);

@@ -1,15 +1,14 @@
 /** Where a node's rules stand. That follows the room and the workloads, and only on a slide what is happening. */
 
-import { componentOf } from '../../../model/machines/address.ts';
-import type { Focus } from '../../kit/focus.ts';
 import { clamp } from '../../kit/geometry.ts';
 import { SPACE } from '../../kit/scales.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
-import { isFar, roomAround } from '../../kit/staging.ts';
+import { roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { hasRules } from '../contents/bars.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
+import { presentsRules } from '../contents/presented-rules.ts';
 import { hasPods } from '../contents/rows.ts';
 import { BAR_PITCH, widthOf } from '../measures.ts';
 
@@ -49,10 +48,6 @@ const LEAST_AIR = px(5);
 
 export const cardHeight = (lines: number): number => CARD.head + (lines > 0 ? lines * CARD.line + CARD.foot : 0);
 export const linesIn = (height: number): number => Math.floor((height - CARD.head - CARD.foot + 0.01) / CARD.line);
-
-/** A slide has no room for the rules, except while its sentence is about them. */
-export const presentsRules = (focus: Focus): boolean =>
-  isFar(focus) && !focus.only && (focus.step?.actors.some((actor) => componentOf(actor) === 'kube-proxy') ?? false);
 
 export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom): RulesLayout {
   const { width, height, isSnug, hasRuleDots } = room;

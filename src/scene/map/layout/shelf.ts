@@ -4,7 +4,7 @@ import { type Rect, rect, right, type Size } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Chip } from '../contents/chips.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
-import { endOf, flow, GAP, type Placed, RECORD, RECORD_PITCH, widthOf } from '../measures.ts';
+import { endOf, flow, GAP, type Placed, RECORD, RECORD_PITCH, TARGET, widthOf } from '../measures.ts';
 import { TEXT } from '../text.ts';
 import { MARGIN } from './members.ts';
 import type { Fit } from './rows.ts';
@@ -31,6 +31,7 @@ const FEW_CHIPS = 2;
 const FEW_STORAGE_CHIPS = 4;
 const PERMISSIONS = /^(ServiceAccount|RoleBinding|ClusterRoleBinding)\//;
 const MOST_UNFOLDED = 60;
+const LEAST_FOR_WORDS = 430;
 const PAGER = 120;
 const LEAST_FOR_ONE_LINE = 330;
 
@@ -91,7 +92,7 @@ export function pagerOf({ room, system }: Pick<ShelfLayout, 'room' | 'system'>, 
 
 /** It has room only for a count. */
 export const pagerInFoot = ({ room, system }: Pick<ShelfLayout, 'room' | 'system'>): Rect => {
-  const width = widthOf(TEXT.shelf.more(88));
+  const width = room.width >= LEAST_FOR_WORDS ? widthOf(TEXT.shelf.more(88)) : Math.max(TARGET, widthOf('+88'));
   return rect((system?.x ?? right(room)) - width, 0, width, RECORD);
 };
 

@@ -8,7 +8,7 @@ import { ownersOf } from '../contents/owners.ts';
 import { hasPods } from '../contents/rows.ts';
 import { isCalm } from '../contents/tree.ts';
 import { BAR_PITCH, TABLE_LINE } from '../measures.ts';
-import type { PlacedRow } from './rows.ts';
+import type { PlacedBar, PlacedRow } from './rows.ts';
 import { usualChips } from './shelf.ts';
 import { withTable } from './table.ts';
 
@@ -22,9 +22,15 @@ const LINES = { leastAlone: 2, usual: 2, most: 6 };
  * heading above it. The count follows no status, so the nodes keep their height while the lines go to where they are needed.
  */
 export function linesBelow({ focus }: Sheet, { rows, parts, tiling }: Contents, height: number): number {
-  const isPlain = rows.every((row) => row.type === 'service' || (hasPods(row) && row.type !== 'band'));
-  if (!roomAround(focus).isSteady || !parts.has('workloads') || tiling || rows.length === 0 || !isPlain) return 0;
-  const count = rows.length;
+  // The heading of an open namespace has a line in the table, and takes no room on the nodes.
+  const headings = rows.filter(({ type, folded }) => type === 'band' && !folded).length;
+  const count = rows.length - headings;
+  if (!roomAround(focus).isSteady || !parts.has('workloads') || tiling || count === 0) return 0;
+  const lines = linesOfRows(count, height - headings * TABLE_LINE);
+  return lines === 0 ? 0 : lines + headings;
+}
+
+function linesOfRows(count: number, height: number): number {
   const linesLeft = (each: number): number => Math.floor((height - count * each) / TABLE_LINE);
   if (count === 1 && linesLeft(ON_NODES.least) < LINES.leastAlone) return 0;
   // Thin rows take less room than they would with headings, so several always have the table.
@@ -50,21 +56,20 @@ export function withTablesBelow(sheet: Sheet, contents: Contents, rows: readonly
     y += area.height;
     const bars = contents.parts.has('services') ? row.bars.filter(({ key }) => !recorded.has(key)) : [];
     const chips = usualChips(contents, whole).map((chip) => ({ ...chip, area }));
-    const placed =
-      row.type === 'service'
-        ? {
-            ...row,
-            table: {
-              area,
-              services: bars.map((bar) => ({ ...bar, area: { ...area, height: TABLE_LINE } })),
-              branches: [],
-              isListed: false,
-            },
-          }
-        : withTable(sheet, contents, { ...row, area, chips }, { area, bars, isListed: rows.length > 1 });
+    const placed = hasPods(row)
+      ? withTable(sheet, contents, { ...row, area, chips }, { area, bars, isListed: rows.filter(hasPods).length > 1 })
+      : inOneLine(row, bars, area);
     for (const { key } of placed.table?.services ?? []) recorded.add(key);
     return { ...placed, area: row.area, related: whole.chips };
   });
+}
+
+/** A namespace, or a Service that leads to no workload. */
+function inOneLine(row: PlacedRow, bars: readonly PlacedBar[], area: Rect): PlacedRow {
+  const line = { ...area, y: area.y + (area.height - TABLE_LINE) / 2, height: TABLE_LINE };
+  const services = bars.slice(0, 1).map((bar) => ({ ...bar, area: line }));
+  const heading = row.type === 'band' ? { title: line } : undefined;
+  return { ...row, heading, table: { area, services, branches: [], isListed: false } };
 }
 
 /** Each row has a line. Further ones go to what is eventful, then to the Services if all can have one, and the rest is shared. */
@@ -73,14 +78,15 @@ function sharedLines(sheet: Sheet, contents: Contents, lines: number): number[] 
   const shares = rows.map(() => 1);
   let left = lines - rows.length;
   const give = (i: number, wanted: number): void => {
-    const more = rows[i]?.type === 'service' ? 0 : Math.min(left, wanted);
+    const more = hasPods(rows[i] as ShownRow) ? Math.min(left, wanted) : 0;
     shares[i] = (shares[i] as number) + more;
     left -= more;
   };
   for (const [i, row] of rows.entries()) give(i, linesForEvents(sheet, contents, row));
-  const served = [...rows.keys()].filter((i) => rows[i]?.type !== 'service' && rows[i]?.bars.length);
+  const served = [...rows.keys()].filter((i) => rows[i]?.bars.length && hasPods(rows[i]));
   if (served.length <= left) for (const i of served) give(i, 1);
-  return shares.map((share) => share + left / rows.length);
+  const open = rows.filter(hasPods);
+  return rows.map((row, i) => (shares[i] as number) + (open.includes(row) ? left / open.length : 0));
 }
 
 function linesForEvents(sheet: Sheet, { roles, failures }: Contents, row: ShownRow): number {
