@@ -1,5 +1,5 @@
 /** Divides an answer into a headline and the rest. */
-import { wordCount } from '../../words/writing.ts';
+import { paragraphOf, sentencesIn, wordCount } from '../../words/writing.ts';
 import type { AnswerLine } from './what-is-said.ts';
 
 /** So many words fill two lines of the headline on the wall. */
@@ -25,5 +25,12 @@ export function divided(lines: readonly AnswerLine[], mostWords = MOST_LEAD_WORD
     if (chosen.length > 0 && !(isWanted && lengthOf([...chosen, line]) <= mostWords)) break;
     chosen.push(line);
   }
-  return { lead: lines.filter((line) => chosen.includes(line)), rest: lines.filter((line) => !chosen.includes(line)) };
+  const lead = lines.filter((line) => chosen.includes(line));
+  const rest = lines.filter((line) => !chosen.includes(line));
+  const [weightiest] = chosen;
+  if (weightiest === undefined || lengthOf(lead) <= mostWords) return { lead, rest };
+  // A clause that is too long by itself leads with its first sentence.
+  const [first = '', ...others] = sentencesIn(weightiest.text);
+  const remainder = others.length > 0 ? [{ ...weightiest, text: paragraphOf(others) }] : [];
+  return { lead: [{ ...weightiest, text: first }], rest: [...remainder, ...rest] };
 }

@@ -154,7 +154,7 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
 /** So many words fit into the headline's one line. */
 const MOST_HEADLINE_WORDS = 15;
 
-/** A phone has room for the answer's headline, and shows the rest when it is asked for. */
+/** A phone has room for the answer's headline, and shows the rest when it is asked for. Elsewhere side notes need room. */
 function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): ReactNode {
   const [isOpened, setOpened] = useState(false);
   const isFolded = useMedia('(max-width: 519px)') && !isOpened;
@@ -166,14 +166,14 @@ function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): Reac
   );
   return (
     <p className={styles.answer} data-answer="">
-      <span>{lead.map(clause)}</span>
-      {rest.length > 0 && <span>{isFolded ? more : rest.map(clause)}</span>}
+      <span>{lead.map((line) => clause(line))}</span>
+      {rest.length > 0 && <span>{isFolded ? more : rest.map((line) => clause(line, !(line.isDecisive || isOpened)))}</span>}
     </p>
   );
 }
 
-const clause = ({ text, objects }: AnswerLine): ReactNode => (
-  <span key={text}>
+const clause = ({ text, objects, rank = 0 }: AnswerLine, isOptional = false): ReactNode => (
+  <span key={`${isOptional} ${text}`} data-optional={isOptional ? rank : undefined}>
     <Named text={text} objects={objects} />
     {spaceAfter(text)}
   </span>

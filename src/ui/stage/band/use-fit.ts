@@ -7,7 +7,10 @@ const SHRINKS = [TYPE.xl, TYPE.l, TYPE.m].map((size) => size / TYPE.xl);
 const SLIGHT_SHRINKS = SHRINKS.slice(0, 2);
 const MARGINS_PX = 8;
 
-/** Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it. */
+/**
+ * Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it.
+ * A part with `data-optional` is shown only if it then fits whole, and the one with the lowest number is tried first.
+ */
 export function useFit(element: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const box = element.current;
@@ -16,10 +19,17 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
       box.style.setProperty('--shrink', String(shrink));
       return box.scrollHeight <= box.clientHeight;
     };
-    const hasMarginsAt = (shrink: number): boolean => fitsAt(shrink) && heightIn(box) + MARGINS_PX <= box.clientHeight;
+    const hasMargins = (): boolean => heightIn(box) + MARGINS_PX <= box.clientHeight;
+    const hasMarginsAt = (shrink: number): boolean => fitsAt(shrink) && hasMargins();
     const fit = (): void => {
+      const optional = optionalIn(box);
+      for (const part of optional) part.hidden = true;
       if (SLIGHT_SHRINKS.some(hasMarginsAt) || SHRINKS.some(fitsAt)) box.removeAttribute('tabindex');
       else box.tabIndex = 0;
+      for (const part of optional) {
+        part.hidden = false;
+        part.hidden = !hasMargins();
+      }
     };
     // Sizes are known when an observer calls back, so measuring them then forces no layout of the map.
     const sizes = new ResizeObserver(fit);
@@ -36,6 +46,11 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
     };
   }, [element]);
 }
+
+const optionalIn = (box: HTMLElement): HTMLElement[] =>
+  [...box.querySelectorAll<HTMLElement>('[data-optional]')].sort(
+    (a, b) => Number(a.dataset.optional) - Number(b.dataset.optional),
+  );
 
 const heightIn = (box: HTMLElement): number =>
   extentOf(

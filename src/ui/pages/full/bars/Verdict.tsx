@@ -1,4 +1,4 @@
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { Finding } from '../../../../model/protocol/diagnosis.ts';
 import { sentencesOf } from '../../../../scene/health/at-rest.ts';
 import { paragraphOf } from '../../../../words/writing.ts';
@@ -16,27 +16,16 @@ export default function Verdict(props: AtRestProps): ReactNode {
 }
 
 function ShortFinding({ finding }: { readonly finding: Finding }): ReactNode {
-  const element = useRef<HTMLSpanElement>(null);
   const sentences = sentencesOf(finding, useProspect(finding).outlook);
   const [headline = '', ...others] = sentences;
-  const whole = paragraphOf(sentences);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: other words have to be fitted again.
-  useLayoutEffect(() => {
-    const line = element.current;
-    const room = line?.closest('[data-sentence]');
-    if (!line || !room) return;
-    const sizes = new ResizeObserver(() => hideWhatOverflows(line));
-    sizes.observe(room);
-    return () => sizes.disconnect();
-  }, [whole]);
   return (
-    <p className={styles.finding} title={whole}>
+    <p className={styles.finding} title={paragraphOf(sentences)}>
       <span className={styles.headline}>
         <Named text={headline} />{' '}
       </span>
-      <span ref={element} className={styles.rest}>
-        {others.map((text) => (
-          <span key={text}>
+      <span className={styles.rest}>
+        {others.map((text, i) => (
+          <span key={text} data-optional={i}>
             <Named text={text} />{' '}
           </span>
         ))}
@@ -44,15 +33,3 @@ function ShortFinding({ finding }: { readonly finding: Finding }): ReactNode {
     </p>
   );
 }
-
-/** Each sentence stays only if it fits whole. */
-function hideWhatOverflows(line: HTMLElement): void {
-  const sentences = line.querySelectorAll<HTMLElement>(':scope > span');
-  for (const sentence of sentences) sentence.hidden = true;
-  for (const sentence of sentences) {
-    sentence.hidden = false;
-    sentence.hidden = line.scrollHeight > line.clientHeight + ROUNDING_PX;
-  }
-}
-
-const ROUNDING_PX = 4;

@@ -57,6 +57,21 @@ export function Narration(): ReactNode {
     </Fitted>
   );
 
+  const verdict = ({ lead = '', rest = '' }: Partial<Situation>): ReactNode => (
+    <Fitted className={styles.words} most={1.9} content={lead + rest} room={room}>
+      <div className={styles.sentence}>
+        <p>
+          <Sentence lead={lead} />
+        </p>
+        {rest && (
+          <p className={styles.details}>
+            <Sentence lead={rest} />
+          </p>
+        )}
+      </div>
+    </Fitted>
+  );
+
   function words(): ReactNode {
     switch (said.voice) {
       case 'step':
@@ -74,7 +89,7 @@ export function Narration(): ReactNode {
       case 'finding':
       case 'health':
       case 'calm':
-        return <AtRest verdict={said} render={headline} />;
+        return <AtRest verdict={said} render={verdict} />;
       default:
         return headline({});
     }
