@@ -186,7 +186,7 @@ test("in a site's wide font, no text of a saved PNG or SVG runs into the next", 
   const save = async (item: string): Promise<string> => {
     await page.getByRole('button', { name: say('figure-player.more') }).click(SLOW);
     const saving = page.waitForEvent('download', SLOW);
-    await page.getByRole('menuitem', { name: item }).click();
+    await page.getByRole('menuitem', { name: item, exact: true }).click();
     const path = test.info().outputPath((await saving).suggestedFilename());
     await (await saving).saveAs(path);
     return path;
