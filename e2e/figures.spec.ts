@@ -54,7 +54,11 @@ test.beforeAll(async () => {
         </kube-orrery>`),
       '/lesson.html': page(lesson),
       '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
-      '/wide-font.html': page('<div style="font-family:monospace"><kube-orrery figure="probe.txt"></kube-orrery></div>'),
+      '/wide-font.html': page(`<div style="font-family:monospace"><kube-orrery>
+        run:
+          - kubectl create deployment web --image=nginx:1.27
+          - kubectl expose deployment web --port=80
+        </kube-orrery></div>`),
       '/probe.txt': PROBE,
       '/encodings.html': page(
         '<kube-orrery figure="wide.txt"></kube-orrery><kube-orrery figure="latin.txt"></kube-orrery>',
@@ -192,7 +196,7 @@ test("in a site's wide font, no text of a saved PNG or SVG runs into the next", 
     return path;
   };
   await page.goto(`${docs.url}wide-font.html`);
-  await expect(page.getByRole('button', { name: BREAK_PROBE })).toBeVisible(SLOW);
+  await expect(page.locator('text', { hasText: 'Service' }).first()).toBeVisible(SLOW);
   const painted = await page.evaluateHandle(() => {
     const texts: PlacedText[] = [];
     const { fillText } = CanvasRenderingContext2D.prototype;
@@ -215,7 +219,7 @@ test("in a site's wide font, no text of a saved PNG or SVG runs into the next", 
     }),
   );
   for (const texts of [inPng, inSvg]) {
-    expect(texts.length).toBeGreaterThan(8);
+    expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(['Service', 'web']));
     expect(runTogether(texts)).toEqual([]);
   }
 });
