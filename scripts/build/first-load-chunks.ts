@@ -16,6 +16,8 @@ const PAGE_CHUNKS: readonly Chunk[] = [
   ['shell', [FULL_PAGE, source('learn.tsx')]],
   ['words', [FULL_PAGE, source('words/first-words.ts')]],
   ['session', [FULL_PAGE, VISIT]],
+  // Lessons also use it, and the first visit would have to load their chunk for it.
+  ['session', [VISIT], /\/kit\/first-visit\.ts$/],
   ['cluster', [FULL_PAGE, PLAYING]],
   // A style sheet that came later would have the whole page styled again.
   ['session', [PICTURE, VISIT], /\.css$/],
