@@ -349,7 +349,7 @@ const JOURNEY = `(() => {
   if (update.querySelector('text') === null || probe.querySelector('text') === null) return false;
   window.turn ??= 0;
   const width = [704, 344][turn];
-  if (width === undefined) return getComputedStyle(probe.querySelector('.done .icon')).backgroundColor === 'rgb(30, 107, 55)';
+  if (width === undefined) return getComputedStyle(probe.querySelector('.done .icon')).backgroundColor === 'rgb(23, 117, 61)';
   document.body.style.width = width + 'px';
   if (probe.querySelector('figure').className !== ['wide', 'narrow'][turn]) return false;
   probe.host.scrollIntoView();
