@@ -104,7 +104,7 @@ function Row({ row: { key, lastSeen, isWarning, reason, about, message, source, 
           {reason}
         </button>
       </th>
-      <td>
+      <td className={styles.object} title={splitKey(about).name}>
         <ObjectLink of={about}>{`${splitKey(about).kind.toLowerCase()}/${splitKey(about).name}`}</ObjectLink>
       </td>
       <td className={styles.message}>{message}</td>
