@@ -55,6 +55,8 @@ setChoice(session, 'layers', start.layers);
 if (!isFixture) {
   const before = workToResume();
   const hasShop = start.hasShop && before === undefined;
+  // The untouched shop is not stored, so a reload must find it in the address, which soon names the view.
+  if (hasShop && location.search === '') history.replaceState(history.state, '', '?shop');
   session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods, hasShop });
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
