@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { overlaps, rect } from '../../scene/kit/geometry.ts';
-import { KEEP_CLEAR, placeBeside } from './place-beside.ts';
+import { clearHeightBeside, KEEP_CLEAR, placeBeside } from './place-beside.ts';
 
 const ROOM = { width: 1000, height: 600 };
 const MENU = { width: 200, height: 160 };
@@ -25,4 +25,14 @@ it('goes further away rather than hide a plug, but hides a word rather than go f
   });
   expect(ring.some((one) => overlaps(one, areaWith(KEEP_CLEAR)))).toBe(false);
   expect(ring.some((one) => overlaps(one, areaWith(10)))).toBe(true);
+});
+
+it('finds a place that hides no plug for something as high as the tallest gap between them', () => {
+  const subject = rect(480, 280, 40, 40);
+  const plugs = [rect(0, 20, 1000, 30.5), rect(0, 400, 1000, 30)].map((one) => ({ ...one, weight: KEEP_CLEAR }));
+  const word = { ...rect(0, 200, 1000, 14), weight: 10 };
+  const size = { width: 200, height: clearHeightBeside(subject, 200, [...plugs, word], ROOM) };
+  expect(size.height).toBe(349);
+  const area = { ...placeBeside(subject, size, [...plugs, word], ROOM), ...size };
+  expect([subject, ...plugs].filter((one) => overlaps(one, area))).toEqual([]);
 });

@@ -18,10 +18,10 @@ const PITCH = 16;
 
 /** The top left corner for something of that size. It lies inside the room, which begins at 0, 0. */
 export function placeBeside(subject: Rect, size: Size, obstacles: readonly Obstacle[], room: Size): Point {
-  const withGap = rect(subject.x - GAP, subject.y - GAP, subject.width + 2 * GAP, subject.height + 2 * GAP);
-  const all = [{ ...withGap, weight: SUBJECT }, ...obstacles];
+  const all = [{ ...withGap(subject), weight: SUBJECT }, ...obstacles];
   const columns = positions(subject.x, right(subject), size.width, room.width);
-  const rows = positions(subject.y, bottom(subject), size.height, room.height);
+  const below = obstacles.filter(mustStayClear).map((one) => Math.ceil(bottom(one)));
+  const rows = positions(subject.y, bottom(subject), size.height, room.height, below);
   let best: Point = { x: MARGIN, y: MARGIN };
   let least = Number.POSITIVE_INFINITY;
   for (const x of columns) {
@@ -44,12 +44,31 @@ export function mostHeightBeside(subject: Rect, width: number, room: Size): numb
   return fitsAtSide ? room.height - 2 * MARGIN : Math.max(subject.y, room.height - bottom(subject)) - GAP - MARGIN;
 }
 
+/** The height up to which something of that width also leaves in sight all that must stay clear. */
+export function clearHeightBeside(subject: Rect, width: number, obstacles: readonly Obstacle[], room: Size): number {
+  const floor = rect(0, room.height - MARGIN, room.width, MARGIN);
+  const blocks = [withGap(subject), ...obstacles.filter(mustStayClear), floor].toSorted((a, b) => a.y - b.y);
+  let most = 0;
+  for (const x of positions(subject.x, right(subject), width, room.width)) {
+    let top = MARGIN;
+    for (const block of blocks.filter((one) => one.x < x + width && x < right(one))) {
+      most = Math.max(most, block.y - top);
+      top = Math.max(top, Math.ceil(bottom(block)));
+    }
+  }
+  return most;
+}
+
+const mustStayClear = ({ weight }: Obstacle): boolean => weight >= KEEP_CLEAR;
+
+const withGap = ({ x, y, width, height }: Rect): Rect => rect(x - GAP, y - GAP, width + 2 * GAP, height + 2 * GAP);
+
 /** Along one axis: the places next to the subject and level with it, and then all others. */
-function positions(from: number, to: number, length: number, room: number): number[] {
+function positions(from: number, to: number, length: number, room: number, further: readonly number[] = []): number[] {
   const last = Math.max(MARGIN, room - length - MARGIN);
   const near = [to + GAP, from - GAP - length, from, to - length];
   const others = Array.from({ length: Math.ceil(last / PITCH) + 1 }, (_, i) => i * PITCH);
-  return [...near, ...others].map((place) => Math.round(Math.min(Math.max(place, MARGIN), last)));
+  return [...near, ...others, ...new Set(further)].map((place) => Math.round(Math.min(Math.max(place, MARGIN), last)));
 }
 
 /** Of two places that are equally near, the one that is level with the subject wins. */

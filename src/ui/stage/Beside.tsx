@@ -2,7 +2,7 @@ import { useStore } from '@xyflow/react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { bottom, overlaps, type Rect, rect } from '../../scene/kit/geometry.ts';
 import type { Box, Scene } from '../../scene/kit/scene.ts';
-import { mostHeightBeside, placeBeside } from '../kit/place-beside.ts';
+import { clearHeightBeside, mostHeightBeside, placeBeside } from '../kit/place-beside.ts';
 import { useSize } from '../kit/use-size.ts';
 import { useView } from '../session/selectors.ts';
 import styles from './Diagram.module.css';
@@ -37,7 +37,11 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
       height: one.height * zoom,
     });
     const subject = onScreen(area);
-    const most = Math.floor(mostHeightBeside(subject, size.width, room));
+    const obstacles = obstaclesIn(shown).map(onScreen);
+    const clear = clearHeightBeside(subject, size.width, obstacles, room);
+    // What follows the menu, such as a pod's labels, scrolls rather than hide a plug or a component.
+    const fitsClear = clear >= (menu.firstElementChild?.getBoundingClientRect().height ?? 0);
+    const most = Math.floor(fitsClear ? clear : mostHeightBeside(subject, size.width, room));
     menu.style.maxHeight = `${most}px`;
     menu.toggleAttribute('data-scrolls', size.height >= most);
     // It stays under the pointer, unless it has grown beyond the stage or over its box.
@@ -45,12 +49,7 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
       const taken = measureIn(room, menu);
       if (bottom(taken) <= room.height && !overlaps(taken, subject)) return;
     }
-    const { x, y } = placeBeside(
-      subject,
-      { width: size.width, height: Math.min(size.height, most) },
-      obstaclesIn(shown).map(onScreen),
-      room,
-    );
+    const { x, y } = placeBeside(subject, { width: size.width, height: Math.min(size.height, most) }, obstacles, room);
     menu.style.translate = `${room.x + x}px ${y}px`;
     menu.dataset.placed = '';
   }, [size, room, height, left, top, zoom, area.x, area.y, area.width, area.height]);
