@@ -122,14 +122,21 @@ test('Back leads one step out, and neither a close-up nor an act moves the clock
 });
 
 test('at a fixed speed the bar says what Kubernetes waits for, and skips there', { tag: '@long' }, async ({ page }) => {
+  const skip = async (wait: 'silent' | 'eviction'): Promise<void> => {
+    const label = like(`free-play.waits.${wait}`, { node: 'worker2' });
+    // While there is something to repair, the suggestion is only in the menu.
+    await expect(lowerBar(page).getByText(label)).toBeAttached();
+    await button(lowerBar(page), say('free-play.suggestions')).click();
+    await page.getByRole('menuitem', { name: label }).click();
+  };
   await openShop(page, '&speed=1');
   await plug(page, 'kind-worker2').click();
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await advance(page, 15);
-  await button(lowerBar(page), like('free-play.waits.silent', { node: 'worker2' })).click();
+  await skip('silent');
   await expect(service(page, 'shop', 2, 3)).toBeVisible();
   await advance(page, 10);
-  await button(lowerBar(page), like('free-play.waits.eviction', { node: 'worker2' })).click();
+  await skip('eviction');
   await advance(page, 15);
   await expect(ready(page, 'shop', 3)).toBeVisible();
 });
