@@ -4,6 +4,7 @@ import { lowerBar, nextStep, skipToResult } from './bars.ts';
 import { deployWeb, typeLine, webService } from './free-play.ts';
 import { builtIn, stopAt, translated } from './lesson-text.ts';
 import { apiServer, button, openCluster, terminalOutput } from './locators.ts';
+import { stopRealTime } from './time.ts';
 import { like, say } from './words.ts';
 
 const playButton = (page: Page, does: 'play' | 'pause'): Locator =>
@@ -30,6 +31,8 @@ test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }
   await page.goto('index.html?lesson=kubectl');
   const { name, button: label = '' } = stopAt(builtIn('kubectl'), 3);
   await button(page, name).click();
+  await expect(button(page, label)).toBeEnabled();
+  await stopRealTime(page);
   await button(page, label).click();
   for (const does of ['pause', 'play', 'pause'] as const) {
     await expect(playButton(page, does)).toBeVisible();

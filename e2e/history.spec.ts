@@ -73,15 +73,15 @@ test('an act in the past begins a branch; both futures stay, side by side too', 
   await clockButton(page).click();
   await page
     .getByRole('group', { name: say('timeline.branches') })
-    .getByRole('menuitemradio', { name: /power-off kind-worker2/ })
+    .getByRole('menuitemradio', { name: /power off kind-worker2/ })
     .click();
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   await clockButton(page).click();
-  await expect(page.getByRole('menuitemradio', { name: /power-off kind-worker2/ })).toBeChecked();
+  await expect(page.getByRole('menuitemradio', { name: /power off kind-worker2/ })).toBeChecked();
   await page.getByRole('menuitem', { name: say('commands.history') }).click();
   const dialog = page.getByRole('dialog', { name: say('app/history.history') });
-  await dialog.getByRole('textbox', { name: /power-off/ }).fill('without worker 2');
+  await dialog.getByRole('textbox', { name: /power off/ }).fill('without worker 2');
   await page.keyboard.press('Enter');
   await expect(
     dialog.getByRole('textbox', { name: say('app/history.branchName', { name: 'without worker 2' }) }),

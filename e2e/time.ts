@@ -21,6 +21,15 @@ export async function skipAhead(page: Page, seconds: number): Promise<void> {
   await engine.evaluate(() => self.onmessage?.(new MessageEvent<ToWorker>('message', { data: { type: 'play' } })));
 }
 
+/** No real time passes for the engine any more, so a story that plays stays at its step however slow the test is. */
+export async function stopRealTime(page: Page): Promise<void> {
+  const engine = await engineOf(page);
+  await engine.evaluate(() => {
+    const now = performance.now();
+    performance.now = () => now;
+  });
+}
+
 async function engineOf(page: Page): Promise<Worker> {
   let engine: Worker | undefined;
   const find = async (): Promise<boolean> => {
