@@ -169,6 +169,18 @@ it('leaves a Service in its row while its selector matches nothing, and cuts off
   }
 });
 
+it('puts a Service whose selector has never matched into the row of the pods that it just misses', () => {
+  const watched = running(THREE_TIERS);
+  watched.cluster.apply(
+    '{apiVersion: v1, kind: Service, metadata: {name: typo}, spec: {selector: {app: seets}, ports: [{port: 80}]}}',
+  );
+  watched.cluster.advance(5_000);
+  const scene = look(watched, STAGES[0]);
+  expect(scene.rows).not.toContain('row/Service/default/typo');
+  expect(textOf(scene.boxes.filter(({ id }) => id === 'Service/default/typo'))).toContain('app=seets');
+  expect(falseClaims(scene, watched)).toEqual([]);
+});
+
 it('puts a new workload last, unless it calls one that is there', () => {
   const watched = running([{ name: 'shop', service: 'NodePort' }]);
   let scene = look(watched, STAGES[0]);

@@ -2,6 +2,7 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isPeoples } from '../../../model/apps/app-map.ts';
 import { groupBy } from '../../../model/lists.ts';
+import { nearMiss } from '../../../model/network/near-miss.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { topOwnerOf } from '../../../model/objects/top-owner.ts';
 import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
@@ -72,15 +73,30 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
   const matched = new Set(rows.flatMap((row) => row.services));
   const strays = services.filter((service) => !matched.has(service));
   const homes = (roomAround(focus).isSteady && focus.memory?.homes) || {};
+  const homesOf = (service: Service): readonly string[] => {
+    const known = homes[service.metadata.uid ?? '']?.filter((id) => groups.has(id)) ?? [];
+    return known.length > 0 || !roomAround(focus).isSteady ? known : nearlySelected(service, rows);
+  };
+  const strayHomes = new Map(strays.map((service) => [service, service.spec.externalName ? [] : homesOf(service)]));
   const withStrays = rows.map((row) => {
-    const own = strays.filter(
-      ({ metadata, spec }) => !spec.externalName && homes[metadata.uid ?? '']?.includes(row.id),
-    );
+    const own = strays.filter((service) => strayHomes.get(service)?.includes(row.id));
     return own.length === 0 ? row : { ...row, services: [...row.services, ...own].sort(byAge) };
   });
   const placed = new Set(withStrays.flatMap((row) => row.services));
   const alone = strays.filter((service) => !placed.has(service)).map(rowOfService);
   return [...withStrays.filter(({ object }) => shows(keyIn(object))), ...alone];
+}
+
+/** The row whose pods a selector misses by one label, if there is only one. There the two labels are seen side by side. */
+function nearlySelected(service: Service, rows: readonly Row[]): string[] {
+  const near = rows.filter(
+    ({ namespace, object, isSystem, pods: [pod] }) =>
+      !isSystem &&
+      namespace === service.metadata.namespace &&
+      pod !== undefined &&
+      nearMiss(service, object.metadata.name, pod.metadata.labels ?? {}) !== undefined,
+  );
+  return near.length === 1 ? near.map(({ id }) => id) : [];
 }
 
 /** For `Memory.homes` of the next scene. */

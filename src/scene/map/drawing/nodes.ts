@@ -166,7 +166,7 @@ function addNotes(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const drawing = [
     first === verdict &&
       first.colour === BRAND &&
-      box(rect(at.x - GAP, at.y - 14, taken + 2 * GAP, 28), { radius: 9, fill: mix(BRAND, 14) }),
+      box(inset(rect(at.x, at.y - 14, taken, 28), -px(SPACE[2]), 0), { radius: 9, fill: mix(BRAND, 14) }),
     noteText(at, first, taken),
     fits && noteText(point(at.x + taken + 2 * GAP, at.y), second, left),
   ];

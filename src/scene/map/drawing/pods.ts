@@ -73,7 +73,10 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
   const look = { ...first.tile, colour: hueIn(row, first.tile.colour) };
   const wait = waitOn(map, first);
   const drawing = [
-    isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
+    // A failing pod stands out by itself.
+    isNamed &&
+      look.state !== 'failing' &&
+      ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
     !isCount &&
       area.width >= LEAST.restarts &&
