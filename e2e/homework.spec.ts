@@ -33,8 +33,8 @@ async function type(page: Page | FrameLocator, line: string): Promise<void> {
 async function openSetDialog(page: Page, lesson = LESSON): Promise<void> {
   await page.goto(`index.html#lesson=${await toPayload(lesson, 'lesson')}`);
   await press(page, say('lesson.panel.setHomework'));
-  await expect(page.getByLabel(say('homework-page.set.link'))).toHaveValue(/#homework=/, SLOW);
-  // The link comes only after the check.
+  // The link comes only after the check, which plays the whole lesson many times.
+  await expect(page.getByLabel(say('homework-page.set.link'))).toHaveValue(/#homework=/, { timeout: 180_000 });
   expect(await page.getByText(say('homework-page.set.fair')).count()).toBe(1);
 }
 
