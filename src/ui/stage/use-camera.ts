@@ -25,8 +25,9 @@ export function useCamera(scene: Scene, scale: number): Camera {
   const wanted = useStore(session.camera, (state) => state.wanted);
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const { width, height } = scene;
-  // Pinned boxes cover the foot of the stage.
-  const covered = height - Math.min(height, ...scene.boxes.filter(({ isPinned }) => isPinned).map(({ y }) => y));
+  // Pinned boxes cover the foot of the stage. The scene may go on below them, as it does on a phone.
+  const pinned = scene.boxes.filter(({ isPinned }) => isPinned);
+  const covered = pinned.length === 0 ? 0 : Math.max(...pinned.map(bottom)) - Math.min(...pinned.map(({ y }) => y));
   const active = scene.boxes.filter(({ isActive, isPinned }) => isActive && !isPinned);
   const [top, end] =
     active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom)) + covered];
