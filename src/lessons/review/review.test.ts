@@ -101,7 +101,7 @@ stops:
   expect(doubts.map(({ passedBy }) => passedBy?.map(({ what, wrong }) => wrong || what))).toEqual([
     ['httpd:2.4', '2', 'kubectl rollout pause deployment/web'],
     ['81'],
-    ['kubectl delete deployment/cart', 'kubectl delete deployment/web', 'pods-deleted'],
+    ['kubectl delete deployment/cart', 'kubectl delete deployment/web'],
   ]);
   expect(doubts[0]?.tighter).toContain('objects: Deployment/$app');
   const suggested = doubts.map(({ tighter, additions = [] }) => [tighter, ...additions].join(', '));

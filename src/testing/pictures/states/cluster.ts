@@ -14,7 +14,7 @@ export const STATES: States = {
   'you ask': (reader) => first(reader, 'copies-wanted').until(/wants 1.pod/, AT_ONCE),
   'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/no node/, AT_ONCE),
   'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/on worker/, AT_ONCE),
-  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/shop….*kubelet/, AT_ONCE),
+  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/Pod \w{5} starting.*kubelet/, AT_ONCE),
   'the kubelet reports': (reader) => {
     first(reader, 'pods-ready');
     reader.focus = { ...reader.focus, chain: { links: linksOf(reader.beats) } };
@@ -27,35 +27,35 @@ export const STATES: States = {
       .wait(5_000)
       .press(/^Pod\//)
       .wait(5_000)
-      .until(/on worker.*wants 1.pod.*shop…/, AT_ONCE),
+      .until(/on \S*worker.*wants 1.pod.*Pod \w{5}/, AT_ONCE),
   'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Service shop \d endpoint/, AT_ONCE),
   'a Service without customers': (reader) => {
     running(reader).focus = { only: ['workers', 'services'] };
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube- ?proxy.*kubelet.*runtime/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube- ?proxy.*kubelet.*runtime/, AT_ONCE),
   'in a cloud': (reader) =>
     reader
       .example('cloud')
       .wait(30_000)
-      .until(/Cloud controller.*3 endpoints/),
+      .until(/Cloud controller.*3 endpoints/, AT_ONCE),
   'three control planes': (reader) =>
     reader
       .example('ha')
       .wait(20_000)
-      .until(/control2.*control3.*needs 2 of 3/),
+      .until(/control2.*control3.*needs 2 of 3/, AT_ONCE),
   'the control plane’s own node': (reader) =>
     Object.assign(reader.start({ workers: 2 }), { subject: 'Node/kind-control-plane' }).until(/kind-control-plane/),
   'the node is missed': (reader) =>
     running(reader)
       .story(powerCut, 'nodes-silent')
-      .until(/worker is NotReady/),
+      .until(/worker NotReady/),
   'its pod is replaced': (reader) =>
     running(reader)
       .press('plug/kind-worker')
       .wait(360_000)
-      .until(/is NotReady.*3 of 4/),
+      .until(/worker2? NotReady.*3 of 4/),
   'the scheduler is down': (reader) =>
     reader
       .example('scheduler')
@@ -64,7 +64,7 @@ export const STATES: States = {
   'a node is cut off': (reader) =>
     running(reader)
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
-      .until(/is NotReady.*cannot know/, { stepMs: 5_000 }),
+      .until(/worker2? NotReady.*cannot know/, { stepMs: 5_000 }),
   'nodes and customers': (reader) => reader.example('nodes').until(/Welcome to.*All customers are served/),
   'customers are served as soon as the shop is back': (reader) =>
     reader
@@ -83,7 +83,9 @@ export const STATES: States = {
     const parts = 'workers users kubelet kube-proxy controller-manager scheduler etcd';
     reader.example('nodes').choose('parts', parts).choose('arrows', 'latest').choose('names', 'plain');
     reader.choose('since', String(reader.cluster.now)).press('plug/kind-worker');
-    reader.until(/is NotReady/, { stepMs: 5_000 }).until(/3 of 4.*customers/, { stepMs: 30_000, withinMs: 400_000 });
+    reader
+      .until(/worker2? NotReady/, { stepMs: 5_000 })
+      .until(/3 of 4.*customers/, { stepMs: 30_000, withinMs: 400_000 });
   },
   'a dead node has not been missed yet': (reader) =>
     reader
