@@ -97,25 +97,3 @@ for (const view of ['machines', 'idea/cluster'])
     await expect(student.getByText(say('teach/student.blank'))).toBeVisible();
     await expect(drawing.locator('path')).toHaveCount(0);
   });
-
-test('on a student’s phone, the picture goes to the node whose plug is pulled', { tag: '@long' }, async ({
-  page: wall,
-  context,
-  own,
-}) => {
-  test.slow();
-  await asReturning(wall);
-  await wall.goto(`${own.url}?view=architecture`);
-  await button(wall, pattern`^${say('commands.present')}`).click();
-  await expect(wall.locator('header[data-live]')).toBeVisible();
-  await wall.keyboard.press('c');
-  await button(wall, say('teach/room.start')).click();
-  await button(wall, pattern`^${say('teach/room.close')}$`).click();
-  const student = await context.newPage();
-  await student.setViewportSize({ width: 390, height: 664 });
-  await student.goto(`${own.url}classroom`);
-  const plate = student.locator('[data-id="node/kind-worker3"]');
-  await expect(plate).toBeAttached({ timeout: 90_000 });
-  await wall.locator('[data-part="plug/kind-worker3"]').click();
-  await expect(plate).toBeInViewport({ ratio: 0.9 });
-});

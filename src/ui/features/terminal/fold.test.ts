@@ -78,3 +78,11 @@ it('counts two cells for a Chinese character, in output and in what is typed', (
   expect(broken('你好ab你好', 2, 7)).toBe('你好a\nb你好');
   expect(broken('你好你好', 2, 7)).toBe('你好\n你好');
 });
+
+it('keeps the short message of an event in sight after its table was squeezed', () => {
+  const row = '17s      Normal Pulling                 Pod/shop               ';
+  expect(folded(`${row}Pulling image "orrery/shop:1.0"`, 75).split('\n')).toEqual([
+    row.trimEnd(),
+    '    Pulling image "orrery/shop:1.0"',
+  ]);
+});

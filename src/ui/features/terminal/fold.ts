@@ -21,7 +21,8 @@ const withoutTabs = (line: string): string =>
 /** Where the last column begins, if it is a sentence, as an event's message is. That must not be out of sight. */
 function messageIn(line: string): number | undefined {
   const from = line.trimEnd().lastIndexOf('  ') + 2;
-  const isEvent = / (Normal|Warning) {2}/.test(line);
+  // A table that was squeezed may have a single space before the event's reason.
+  const isEvent = / (Normal|Warning)( {2}| [A-Z]\w+ )/.test(line);
   return isEvent || line.slice(from).trim().split(' ', 4).length === 4 ? from : undefined;
 }
 
