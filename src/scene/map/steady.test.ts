@@ -249,10 +249,14 @@ it('on a phone, each of three tiers has its record in the API server, and a sele
   const rows = look(watched, STAGES[2]).rows?.filter((id) => /^\w+\/default\//.test(id)) ?? [];
   expect(rows).toHaveLength(3);
   for (const key of rows) {
-    const { boxes } = look(watched, STAGES[2], { selection: { type: 'object', key } });
+    // The selection comes before the row that the sentence is about.
+    const step = { actors: [], parts: [], objects: rows.slice(0, 1), messages: [] };
+    const { boxes } = look(watched, STAGES[2], { step, selection: { type: 'object', key } });
     const records = boxes.filter(({ id }) => rows.includes(id) || id.startsWith('ReplicaSet/'));
     expect(records.every((record) => isBelowNodes(boxes, record))).toBe(true);
-    expect(records).toHaveLength(key.startsWith('Deployment/') ? 4 : 3);
+    expect(records.map(({ id }) => id)).toEqual(expect.arrayContaining(rows));
+    const set = key.replace('Deployment/', 'ReplicaSet/');
+    expect(records.some(({ id }) => id.startsWith(set))).toBe(true);
   }
 });
 

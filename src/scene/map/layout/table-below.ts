@@ -72,7 +72,7 @@ function inOneLine(row: PlacedRow, bars: readonly PlacedBar[], area: Rect): Plac
   return { ...row, heading, table: { area, services, branches: [], isListed: false } };
 }
 
-/** Each row has a line. Further ones go to what is eventful, then to the Services if all can have one, and the rest is shared. */
+/** Each row has a line. Further ones go to the selection, to what is eventful, then to the Services if all can have one, and the rest is shared. */
 function sharedLines(sheet: Sheet, contents: Contents, lines: number): number[] {
   const { rows } = contents;
   const shares = rows.map(() => 1);
@@ -82,7 +82,8 @@ function sharedLines(sheet: Sheet, contents: Contents, lines: number): number[] 
     shares[i] = (shares[i] as number) + more;
     left -= more;
   };
-  for (const [i, row] of rows.entries()) give(i, linesForEvents(sheet, contents, row));
+  const selectedFirst = [...rows.entries()].sort(([, one], [, other]) => +other.isSelected - +one.isSelected);
+  for (const [i, row] of selectedFirst) give(i, linesForEvents(sheet, contents, row));
   const served = [...rows.keys()].filter((i) => rows[i]?.bars.length && hasPods(rows[i]));
   if (served.length <= left) for (const i of served) give(i, 1);
   const open = rows.filter(hasPods);
