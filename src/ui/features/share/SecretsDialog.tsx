@@ -52,7 +52,7 @@ export default function SecretsDialog({ about, isForClass, answer }: ShareQuesti
           </label>
         )}
         <div className={form.buttons}>
-          {!isForClass && <Button onClick={() => answer(undefined)}>{TEXT.cancel}</Button>}
+          <Button onClick={() => answer(undefined)}>{TEXT.cancel}</Button>
           <Button look={isIncluded || inArchives.length > 0 ? 'danger' : 'primary'} type="submit">
             {isIncluded ? TEXT.shareIncluded : inArchives.length > 0 ? TEXT.shareArchive : withStandIns}
           </Button>

@@ -42,7 +42,7 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
     });
     if (state !== 'asking') return;
     state = 'looking';
-    // An engine that has stopped has none.
+    // An engine that has stopped has none, and neither has a teacher who withholds them.
     if (acts === undefined) return;
     tell({ acts, lead, scene });
   };
