@@ -34,7 +34,7 @@ class Worker {
   }
 }
 
-/** The heap that the run takes after each fifth of it, and how long a new worker needs to show it again. */
+/** The heap that the run takes every 20 minutes, and how long a new worker needs to show it again. */
 export function longRun(): Measured {
   const figures: Record<string, number | OwnUnit> = {};
   const before = heapMb();
@@ -46,8 +46,8 @@ export function longRun(): Measured {
     worker.send(actionOf(done), { type: 'pause' });
     while (worker.ask({ ask: 'lastAnswer' })?.isDone === false);
     worker.send({ type: 'advance', ms: ACTION_EVERY_MS });
-    if (done % Math.round(ACTIONS / 5) === 0)
-      figures[`heap-at-minute-${Math.round((done * ACTION_EVERY_MS) / 60_000)}`] = heapMb() - before;
+    const minute = (done * ACTION_EVERY_MS) / 60_000;
+    if (minute % 20 === 0) figures[`heap-at-minute-${minute}`] = heapMb() - before;
   }
   const point = worker.ask({ ask: 'resumePoint', record: { messages: [], captions: [], marks: [] } }) ?? undefined;
   const text = JSON.stringify(worker.ask({ ask: 'ownRun', isQuick: true })?.run);

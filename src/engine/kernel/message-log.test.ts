@@ -47,6 +47,23 @@ describe('the log of messages', () => {
     expect(old.bytes).toBe(0);
   });
 
+  it('makes old news small early when memory is short, also in a log that was left behind, and keeps their causes', () => {
+    const old = new MessageLog();
+    old.lighten = () => ({ type: 'small' });
+    for (let id = 1; id <= 5000; id++) old.remember(message(id, id - 1));
+    const log = MessageLog.of(old.keep(4500));
+    for (let id = 4500; id <= 60_000; id++) log.remember(message(id, id - 1));
+    const whole = log.bytes;
+    log.packEarly(24 * 2 ** 20, [old]);
+    expect([old.get(5000), log.get(30_000), log.get(45_000)].map((one) => one?.body.type)).toEqual([
+      'small',
+      'small',
+      'news',
+    ]);
+    expect(log.get(2)?.cause).toBe(1);
+    expect(log.bytes).toBeLessThan(whole / 2);
+  });
+
   it('does not make small what is still on its way', () => {
     const log = new MessageLog();
     log.lighten = () => ({ type: 'small' });

@@ -16,8 +16,8 @@ const MAX_CHUNKS = Math.floor(MAX_CAUSES / CHUNK);
 const SHORT_CHUNKS = 4;
 /** The longest chain of periodic messages that is kept as the cause of a non-periodic one. */
 const MAX_ROOTS_AT_ONCE = 40;
-/** About what a message takes in memory, whole and packed; measured with V8. */
-const WHOLE_BYTES = 400;
+/** About what a message takes in memory; measured with V8. A whole one keeps old versions of objects alive. */
+const WHOLE_BYTES = 1_200;
 const PACKED_BYTES = 150;
 
 /** The log as a moment keeps it: all that was sent before `newest`. */
@@ -125,6 +125,16 @@ export class MessageLog {
     this.forgetCausesUpTo(oldest.id);
   }
 
+  /** Leaves only so many bytes of its newest messages whole. Other logs of the same run hold many of the same. */
+  packEarly(wholeBytes: number, others: Iterable<MessageLog>): void {
+    const first = this.chunks.at(-Math.max(1, Math.floor(wholeBytes / WHOLE_BYTES / CHUNK)))?.news.at(0);
+    const now = this.chunks.at(-1)?.news.at(0)?.sentAt;
+    if (first === undefined || now === undefined) return;
+    for (const log of [this, ...others])
+      for (const chunk of log.chunks)
+        if ((chunk.news.at(chunk.news.length - 1) as Message).id < first.id) this.pack(chunk, now);
+  }
+
   /** About how much memory its non-periodic messages take. */
   get bytes(): number {
     const bytesOf = ({ news }: Chunk): number => news.length * (Array.isArray(news) ? WHOLE_BYTES : PACKED_BYTES);
@@ -182,13 +192,17 @@ export class MessageLog {
   private begin(first: Message): void {
     this.chunks.push({ news: [first] });
     const old = this.chunks[this.chunks.length - 1 - WHOLE_CHUNKS];
-    // What is still on its way needs all of itself.
-    const bodyOf = ({ dueAt, body }: Message): Body => (dueAt >= first.sentAt ? body : this.lighten(body));
-    if (Array.isArray(old?.news)) old.news = new PackedMessages(old.news, bodyOf);
+    if (old !== undefined) this.pack(old, first.sentAt);
     if (this.chunks.length <= (this.isShort ? SHORT_CHUNKS : MAX_CHUNKS)) return;
     this.chunks.shift();
     const oldest = this.chunks[0]?.news.at(0) as Message;
     this.forgetCausesUpTo(oldest.id);
+  }
+
+  private pack(chunk: Chunk, now: number): void {
+    // What is still on its way needs all of itself.
+    const bodyOf = ({ dueAt, body }: Message): Body => (dueAt >= now ? body : this.lighten(body));
+    if (Array.isArray(chunk.news)) chunk.news = new PackedMessages(chunk.news, bodyOf);
   }
 
   private forgetCausesUpTo(oldest: number): void {

@@ -6,6 +6,8 @@ import { isBefore, type Playhead } from './playhead.ts';
 export const HISTORY_BYTES = 96 * 2 ** 20;
 /** The log of messages grows for hours, and takes up to so much of that. A large cluster's log comes on top. */
 const MOST_LOG_BYTES = 64 * 2 ** 20;
+/** When memory is short, messages with their whole bodies get this share of it. */
+const WHOLE_LOG_SHARE = 1 / 4;
 /** When memory is short, checkpoints from before so many inputs keep only what a replay needs. */
 const RECENT_INPUTS = 16;
 /** Engine work between two kept moments: about what going to a moment costs at most. */
@@ -121,7 +123,8 @@ export class Checkpoints {
    * A moment holds on to more than itself: to the moments before the user's last acts, which experiments start from, and
    * to the messages of a log that an undo or a seek has left behind. Without this, each act would cost memory for good.
    */
-  private lightenOld({ inputs }: Branch, { kernel }: SimulatedCluster): void {
+  private lightenOld({ inputs }: Branch, cluster: SimulatedCluster): void {
+    const { kernel } = cluster;
     const since = inputs.at(-RECENT_INPUTS)?.at ?? 0;
     const taken = this.all.flatMap(({ kept }) => kept.filter(({ bytes }) => bytes > 0));
     const inUse = new Set([kernel.log, ...taken.filter(({ at }) => at >= since).map(({ moment }) => moment.log.log)]);
@@ -129,7 +132,10 @@ export class Checkpoints {
       const { dump, log, objectLimit, choices, bytes } = old.moment;
       old.moment = { dump, log, objectLimit, choices, bytes };
     }
-    for (const log of new Set(taken.map(({ moment }) => moment.log.log))) {
+    const logs = new Set(taken.map(({ moment }) => moment.log.log));
+    // In a large cluster, a single act causes more messages than would stay whole.
+    if (!this.isLarge) kernel.log.packEarly(WHOLE_LOG_SHARE * this.limitFor(cluster), logs);
+    for (const log of logs) {
       if (inUse.has(log)) continue;
       log.forgetHeartbeats();
       log.forgetAsMuchAs(kernel.log);
