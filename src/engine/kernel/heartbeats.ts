@@ -59,6 +59,7 @@ export interface HeartbeatsDump {
   readonly isWatched: boolean;
   readonly shown?: HeartbeatSkipping['shown'];
   readonly areEndpointsRead?: boolean;
+  readonly delayedEndpoints?: readonly (readonly [service: string, until: number])[];
   readonly heartbeats: readonly (readonly [name: string, sentAt: number, skippedAt: number | null])[];
   readonly sleepers?: readonly (readonly [name: string, sleeper: Sleeper])[];
 }
@@ -72,6 +73,7 @@ export class Heartbeats implements HeartbeatSkipping {
   isWatched: boolean;
   shown: HeartbeatSkipping['shown'];
   areEndpointsRead: boolean;
+  readonly delayedEndpoints: Map<string, number>;
   /** Null if nothing has ever interrupted the quiet. */
   private interruptedAt: number | null;
   private readonly byName = new Map<string, Heartbeat>();
@@ -87,6 +89,7 @@ export class Heartbeats implements HeartbeatSkipping {
       sleepers,
       shown,
       areEndpointsRead = false,
+      delayedEndpoints,
     }: Partial<HeartbeatsDump>,
   ) {
     this.kernel = kernel;
@@ -94,6 +97,7 @@ export class Heartbeats implements HeartbeatSkipping {
     this.isWatched = isWatched;
     this.shown = shown;
     this.areEndpointsRead = areEndpointsRead;
+    this.delayedEndpoints = new Map(delayedEndpoints);
     this.sleepers = new Map(sleepers);
     for (const [name, sentAt, skippedAt] of heartbeats) this.byName.set(name, { sentAt, skippedAt });
   }
@@ -108,6 +112,7 @@ export class Heartbeats implements HeartbeatSkipping {
       sleepers: [...this.sleepers],
       ...(shown && { shown }),
       ...(areEndpointsRead && { areEndpointsRead }),
+      ...(this.delayedEndpoints.size > 0 && { delayedEndpoints: [...this.delayedEndpoints] }),
     };
   }
 

@@ -155,6 +155,8 @@ export interface HeartbeatSkipping {
   shown: { readonly listedAt?: number } | undefined;
   /** Somebody has read or watched Endpoints, so the changes of a large Service are no longer collected. */
   areEndpointsRead: boolean;
+  /** The Services whose changes are being collected, each with the time by which its Endpoints will be written. */
+  readonly delayedEndpoints: Map<string, number>;
 }
 
 /** A write that waits in the backlog, with its time and the program that made it. */

@@ -7,6 +7,7 @@ import type { Fact } from '../../words/facts.ts';
 import { customResources } from '../api/kinds/custom/resources.ts';
 import { KINDS, kindNamed, kinds } from '../api/kinds/index.ts';
 import { collectionPath, qualifiedKind, type Resource } from '../api/resources.ts';
+import { withDelayedChanges } from '../api/shortcuts/delayed-endpoints.ts';
 import { withSkippedRenewal } from '../api/shortcuts/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';
 import { timeOf } from '../api/time.ts';
@@ -50,7 +51,7 @@ export class ClusterReader {
     const kv = resource && this.store()?.keys.get(storageKey(resource, namespace ?? 'default', name));
     if (kv === undefined && kind === 'Event')
       return this.events(namespace ?? 'default', objectOfEvent(name)).find(({ metadata }) => metadata.name === name);
-    return kv && withSkippedRenewal(objectOf(kv), this.kernel);
+    return kv && this.asCurrent(objectOf(kv));
   }
 
   list(kind: string, namespace?: string): KubernetesObject[] {
@@ -61,7 +62,16 @@ export class ClusterReader {
     const prefix = resource.storage + (namespace !== undefined && resource.namespaced ? `${namespace}/` : '');
     const objects = this.stored(store, prefix);
     addWork('listed', objects.length);
-    return kind === 'Lease' ? objects.map((one) => withSkippedRenewal(one, this.kernel)) : objects.slice();
+    return kind === 'Lease' || kind === 'Endpoints' ? objects.map((one) => this.asCurrent(one)) : objects.slice();
+  }
+
+  /** An object with the writes that a shortcut has skipped or delayed. */
+  private asCurrent(object: KubernetesObject): KubernetesObject {
+    if (object.kind !== 'Endpoints') return withSkippedRenewal(object, this.kernel);
+    return withDelayedChanges(object, this.kernel, (namespace, name) => ({
+      service: this.get('Service', namespace, name) as Service | undefined,
+      pods: this.list('Pod', namespace) as Pod[],
+    }));
   }
 
   /** The Events of a namespace ('' for all). With `about`, it may leave out those about objects of other names. */

@@ -2,7 +2,7 @@
 
 /** Watches, reads and `why` give the same states and causes with and without shortcuts, for pods of all kinds. */
 
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { ClusterRole, Endpoints, Event, Lease, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { timeOf } from '../api/time.ts';
@@ -315,6 +315,62 @@ it.each<[string, (cluster: SimulatedCluster) => unknown]>([
   }
 });
 
+function printedBy(cluster: SimulatedCluster, command: string): KubernetesObject {
+  const { text } = cluster.run(command);
+  return JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1));
+}
+
+describe('the Endpoints of a large Service whose pods have just changed', () => {
+  const ENDPOINTS = '/api/v1/namespaces/default/endpoints';
+  const OF_MANY = { fieldSelector: 'metadata.name=many' };
+  const countOf = (object: unknown) => (object as Endpoints).subsets?.[0]?.addresses?.length;
+  const deletePod = (cluster: SimulatedCluster): void => {
+    const pod = cluster.list('Pod', 'default').find(({ metadata }) => !metadata.deletionTimestamp);
+    cluster.request({ method: 'DELETE', path: `${PODS}/${pod?.metadata.name}` });
+    cluster.advance(200);
+  };
+  let changed: SimulatedCluster;
+  beforeAll(() => {
+    changed = createCluster({ workers: 1 });
+    const pods = Array.from({ length: 60 }, (_, i) => {
+      const { metadata, spec } = servers('many');
+      return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: `many-${i}` }, spec };
+    });
+    changed.apply([...pods, service('many')]);
+    changed.advance(60_000);
+    deletePod(changed);
+  }, 120_000);
+
+  it.each<[string, (cluster: SimulatedCluster) => unknown]>([
+    ['get', (cluster) => cluster.get('Endpoints', 'default', 'many')],
+    ['list', (cluster) => cluster.list('Endpoints', 'default').find(({ metadata }) => metadata.name === 'many')],
+    ['a request', (cluster) => cluster.request({ method: 'GET', path: `${ENDPOINTS}/many` }).body],
+    [
+      'a list request',
+      (cluster) => Object(cluster.request({ method: 'GET', path: ENDPOINTS, query: OF_MANY }).body).items[0],
+    ],
+    ['kubectl', (cluster) => printedBy(cluster, 'kubectl get endpoints many -o json 2>/dev/null')],
+  ])('are current at the first read with %s, and are then stored like that', (_how, read) => {
+    const cluster = changed.fork();
+    const first = read(cluster) as Endpoints;
+    expect(countOf(first)).toBe(59);
+    cluster.advance(5_000);
+    const stored = read(cluster) as Endpoints;
+    expect(stored.metadata.resourceVersion).not.toBe(first.metadata.resourceVersion);
+    expect(stored.subsets).toEqual(first.subsets);
+  });
+
+  it('begin a watch as they are now, and it then gets every change', () => {
+    const cluster = changed.fork();
+    const counts: unknown[] = [];
+    cluster.watch({ method: 'GET', path: ENDPOINTS, query: OF_MANY }, ({ object }) => counts.push(countOf(object)));
+    cluster.advance(100);
+    deletePod(cluster);
+    deletePod(cluster);
+    expect(counts).toEqual([59, 58, 57]);
+  });
+});
+
 const LEASES = '/apis/coordination.k8s.io/v1/leases';
 it.each<[string, (cluster: SimulatedCluster) => readonly KubernetesObject[]]>([
   ['list', (cluster) => cluster.list('Lease')],
@@ -366,6 +422,8 @@ describe('a cluster that has been quiet', () => {
     ['Lease', 150, [410]],
   ] as const)('has every renewal or none for a watch from the version of a %s, %i s later', (of, seconds, expected) => {
     for (const cluster of quiet.map((one) => one.fork())) {
+      // A Lease's own version does not tell which of its skipped renewals the client has seen.
+      const isAmbiguous = of === 'Lease' && cluster.kernel.heartbeats !== undefined;
       const query = { resourceVersion: VERSIONS[of](cluster), fieldSelector: 'metadata.name=kind-worker' };
       cluster.advance(seconds * 1000);
       const seen: unknown[] = [];
@@ -373,8 +431,38 @@ describe('a cluster that has been quiet', () => {
         seen.push(Object(object).code ?? type),
       );
       cluster.advance(100);
-      expect(seen).toEqual(expected);
+      expect(seen).toEqual(isAmbiguous ? [410] : expected);
     }
+  });
+
+  it("serves a watch from a Lease's own version only if no renewal was skipped under it, whoever has read it since", () => {
+    const cluster = (quiet[0] as SimulatedCluster).fork();
+    const seenFrom = (resourceVersion: string): unknown[] => {
+      const seen: unknown[] = [];
+      const query = { resourceVersion, fieldSelector: 'metadata.name=kind-worker' };
+      cluster.watch({ method: 'GET', path: LEASES, query }, ({ type, object }) =>
+        seen.push(Object(object).code ?? type),
+      );
+      cluster.advance(100);
+      return [...seen];
+    };
+    // The cluster does not know of this read, as when a list of another kind has handed the version out.
+    const resourceVersion = VERSIONS.Lease(cluster.fork());
+    cluster.advance(30_000);
+    expect(VERSIONS.Lease(cluster)).toBe(resourceVersion);
+    expect(seenFrom(resourceVersion)).toEqual([410]);
+    cluster.advance(10_000);
+    const renewed = VERSIONS.Lease(cluster);
+    cluster.advance(30_000);
+    expect(seenFrom(renewed)).toEqual(Array(3).fill('MODIFIED'));
+  });
+
+  it('lets kubectl watch one Lease', () => {
+    const { text } = (quiet[0] as SimulatedCluster)
+      .fork()
+      .run('timeout 35 kubectl -n kube-node-lease get lease kind-worker -w');
+    expect(text).not.toMatch(/too old|error/i);
+    expect(text.match(/^kind-worker/gm)?.length).toBeGreaterThanOrEqual(4);
   });
 
   it.each([

@@ -5,7 +5,6 @@ import { PROTOBUF } from '../../api/client/messages.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
 import { noteListOfLeases } from '../../api/shortcuts/readers.ts';
-import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { badRequest, expired, notFound, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import type { RangeResponse } from '../etcd/messages.ts';
 import { asServed, selected } from './conversion.ts';
@@ -14,6 +13,7 @@ import { changesAfter, knownTo } from './history.ts';
 import { listOptionsProblem, readToken, versionProblem, wantsExact, writeToken } from './list-options.ts';
 import { type Form, negotiate } from './negotiation.ts';
 import { answer, current, type Handling, keyOfRequest, type Result, refuse } from './server.ts';
+import { asCurrent } from './shortcuts/current.ts';
 import { allChangesAfter } from './shortcuts/skipped-renewals.ts';
 import type { ApiServerState } from './state.ts';
 import { type IncludeObject, tableOf } from './tables/table.ts';
@@ -36,7 +36,7 @@ export function get(handling: Handling): Result {
   }
   const object = current(handling, key);
   if (object === undefined) return refuse(notFound(info.resource, info.name));
-  return answer(200, shown(handling, withSkippedRenewal(object, handling.env)));
+  return answer(200, shown(handling, asCurrent(state, handling.env, request, object)));
 }
 
 /** An object in the form that the client asked for. */
@@ -85,8 +85,11 @@ export function list(handling: Handling): Result {
     revision = known;
     found = where((stored) => existing(state, info.resource, stored)) ?? [];
   }
-  if (info.resource.kind === 'Lease' && allChangesAfter(state, env, info.resource.storage, revision))
-    found = found.map((object) => withSkippedRenewal(object, env));
+  const isOfNow =
+    info.resource.kind === 'Lease'
+      ? allChangesAfter(state, env, info.resource.storage, revision) !== undefined
+      : info.resource.kind === 'Endpoints' && changesAfter(state, info.resource.storage, revision)?.length === 0;
+  if (isOfNow) found = found.map((object) => asCurrent(state, env, request, object));
   if (info.resource.kind === 'Lease' && request.accept !== PROTOBUF && revision === known)
     noteListOfLeases(env, revision);
   if (info.resource.kind === 'ClusterRole') found = found.map(withDefaultAggregation);

@@ -5,7 +5,6 @@ import { type ApiRequest, PROTOBUF, type WatchEvent } from '../../api/client/mes
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import type { Resource } from '../../api/resources.ts';
-import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
 import { expired, tooLargeResourceVersion, untypedError } from '../../api/status.ts';
 import { folderOf } from '../../api/storage-keys.ts';
 import { isFlagSet } from '../../api/strconv.ts';
@@ -20,6 +19,7 @@ import { negotiate } from './negotiation.ts';
 import { partialOf, wantsMetadata } from './partial-metadata.ts';
 import type { RequestInfo } from './request-info.ts';
 import { withRootCaHint } from './root-ca-hint.ts';
+import { asCurrent } from './shortcuts/current.ts';
 import { allChangesAfter, wouldMissRenewals } from './shortcuts/skipped-renewals.ts';
 import type { ApiServerState, Change, Watcher } from './state.ts';
 import { columnsOf, rowOf } from './tables/table.ts';
@@ -99,7 +99,7 @@ export function openWatch(
     }
     events = existing(state, resource, filter).map((object) => ({
       type: 'ADDED',
-      object: withSkippedRenewal(object, env),
+      object: asCurrent(state, env, request, object),
     }));
     if (watcher.bookmarks && wanted !== 'table') events.push(initialBookmark(resource, known));
   } else if (Number(version) === 0) events = [];
@@ -109,7 +109,12 @@ export function openWatch(
     const isIncomplete =
       resource.kind === 'Lease' &&
       request.accept !== PROTOBUF &&
-      wouldMissRenewals(state, env, existing(state, resource, filter), Number(version));
+      wouldMissRenewals(
+        state,
+        env,
+        [...existing(state, resource, filter), ...deletedIn(changes, filter)],
+        Number(version),
+      );
     if (changes === undefined || isIncomplete) return [send(from, tooOld(state, prefix, version, request.requestId))];
     // While a cluster boots, thousands of changes have come since each kubelet's list, and hardly any is for it.
     const { topic } = watcher;
@@ -129,6 +134,9 @@ export function openWatch(
   state.watchers.set(key, watcher);
   return events.length > 0 ? [deliver(state, env.wallNow, watcher, events), ...closing] : closing;
 }
+
+const deletedIn = (changes: readonly Change[] | undefined, filter: WatchFilter): KubernetesObject[] =>
+  (changes ?? []).filter(({ deleted, object }) => deleted && isWanted(filter, object)).map(({ object }) => object);
 
 export function closeWatch(state: ApiServerState, from: Address, watchId: number): void {
   state.watchers.delete(watcherKey(from, watchId));

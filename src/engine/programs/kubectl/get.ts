@@ -1,3 +1,4 @@
+import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { compareQuantities, parseQuantity } from '../../../model/api/quantity.ts';
 import type { Answer as Reply } from '../../api/client/messages.ts';
@@ -268,13 +269,25 @@ function* watch(kubectl: Kubectl, { list }: Targets, print: Printer | undefined)
     watch: 'true',
   };
   const call = { method: 'GET', path: pathOfTarget(collection), query, ...(accept && { accept }) } as const;
-  const stream = yield* open(call, yield* kubectl.reach());
+  let stream = yield* open(call, yield* kubectl.reach());
+  // A Lease's own version is too old if renewals were skipped under it. The watch then begins with the Lease as it is.
+  const isOfOneLease = target.name !== undefined && target.resource.kind === 'Lease';
+  let isFromNow = false;
+  let isShown = false;
   for (;;) {
     const happening = yield* nextInWatch();
     if (happening.type === 'events')
       for (const { type, object } of happening.events) {
-        if (type === 'ERROR') throw refusalOf(object as never);
-        show(object, type);
+        if (type === 'ERROR') {
+          if (!isOfOneLease || isFromNow || (object as Status).code !== 410) throw refusalOf(object as never);
+          yield* close(stream);
+          stream = yield* open({ ...call, query: { ...query, resourceVersion: '0' } }, yield* kubectl.reach());
+          isFromNow = true;
+          isShown = true;
+          continue;
+        }
+        if (!isShown || type !== 'ADDED') show(object, type);
+        isShown = false;
       }
     else if (happening.type === 'end') {
       if (happening.answer !== undefined && happening.answer.status >= 400) throw refusalOf(statusOf(happening.answer));

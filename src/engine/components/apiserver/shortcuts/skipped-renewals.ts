@@ -30,8 +30,9 @@ export function allChangesAfter(
 
 /**
  * Whether one of these Leases may have skipped a renewal since a client got this revision. Any kind of object hands
- * revisions out, and one can last for minutes in a quiet cluster. It is safe if it was written after the skip, or if a
- * read has shown the skipped renewal under it.
+ * revisions out, and one can last for minutes in a quiet cluster. It is safe if it was written after the skip, or if
+ * it is that of a list that has shown the skipped renewals. A Lease's own version is not: it stays the same through
+ * all of them, so it does not tell which ones the client has seen.
  */
 export function wouldMissRenewals(
   state: ApiServerState,
@@ -44,9 +45,7 @@ export function wouldMissRenewals(
     ({ changes }) => changes.findLast((change) => change.revision <= revision) ?? [],
   );
   const writtenAt = Math.max(...latest.map(({ at }) => at));
-  const read = heartbeats.shown && latest.find((change) => change.revision === revision)?.object.metadata;
-  return leases.some(({ metadata: { namespace, name, uid, resourceVersion } }) => {
-    const isRead = heartbeats.shown !== undefined && (uid === read?.uid || Number(resourceVersion) === revision);
-    return !isRead && heartbeats.skippedAt(leaseHeartbeat(namespace, name)) > writtenAt;
-  });
+  return leases.some(
+    ({ metadata }) => heartbeats.skippedAt(leaseHeartbeat(metadata.namespace, metadata.name)) > writtenAt,
+  );
 }

@@ -10,7 +10,7 @@ import { type Controller, type ControllerContext, DONE } from '../controller.ts'
 import { endpointsDiffer } from '../endpointslice/endpoint.ts';
 import { byLabel, bySelector } from '../informers.ts';
 import { deleteCall } from '../object-calls.ts';
-import { type Batch, dueAt, isBatched } from '../shortcuts/endpoints-batches.ts';
+import { announceBatch, areRead, type Batch, dueAt, isBatched } from '../shortcuts/endpoints-batches.ts';
 
 interface EndpointsState {
   /** By Service. */
@@ -30,6 +30,7 @@ export const endpointsController: Controller<EndpointsState> = {
   observe(state, delta, context) {
     const { informer, type, object } = delta;
     if (informer === 'pods') return observePod(state, delta, context);
+    if (informer === 'endpoints') announceBatch(context, objectKey(object), state.batches.get(objectKey(object)));
     // Endpoints that somebody writes before their Service are left alone.
     if (informer === 'endpoints' && (type === 'update' || !object.metadata.labels?.[ENDPOINTS_MANAGER])) return;
     state.batches.delete(objectKey(object));
@@ -70,9 +71,14 @@ function enqueueServices({ batches }: EndpointsState, pod: Pod, context: Control
   for (const pair of byLabel(pod) ?? []) {
     for (const key of services.keysBy('selector', pair)) {
       if (!matchesAll(services.get(key)?.spec.selector ?? {}, pod.metadata.labels)) continue;
+      // A watch that has begun during a batch gets every change after that.
+      if (areRead(context)) batches.delete(key);
       const batch = batches.get(key);
       if (batch === undefined) context.enqueue(key);
-      if (isBatched(context, pair)) batches.set(key, { firstAt: batch?.firstAt ?? context.now, lastAt: context.now });
+      if (!isBatched(context, pair)) continue;
+      const longer = { firstAt: batch?.firstAt ?? context.now, lastAt: context.now };
+      batches.set(key, longer);
+      announceBatch(context, key, longer);
     }
   }
 }
