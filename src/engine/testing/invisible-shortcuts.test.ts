@@ -333,7 +333,7 @@ describe('the Endpoints of a large Service whose pods have just changed', () => 
   beforeAll(() => {
     changed = createCluster({ workers: 1 });
     const pods = Array.from({ length: 60 }, (_, i) => {
-      const { metadata, spec } = servers('many');
+      const { metadata, spec } = servers('many') as Pod;
       return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: `many-${i}` }, spec };
     });
     changed.apply([...pods, service('many')]);
