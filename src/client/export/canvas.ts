@@ -1,9 +1,9 @@
 /** Paints scenes on a canvas, for PNG files and for the frames of a video. */
 import { type Caption, withCaption } from '../../scene/kit/caption.ts';
 import { CANVAS } from '../../scene/kit/colours.ts';
-import type { Shape } from '../../scene/kit/drawing/shapes.ts';
 import { isTooWide, paintShapes } from '../../scene/kit/drawing/paint-shapes.ts';
 import { sceneShapes } from '../../scene/kit/drawing/scene-shapes.ts';
+import type { Shape } from '../../scene/kit/drawing/shapes.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import type { Palette } from '../../scene/kit/svg.ts';

@@ -67,10 +67,7 @@ export function captionScene({ lines, note }: Caption, width: number, height?: n
     ...rowsAt(size).flatMap(({ words, component, style, isFirst }, i, rows) => {
       const y = Math.round(first + heightOf(rows.slice(0, i)) + (style.size * LEADING) / 2);
       const number = isFirst && component !== undefined && stepNumber(++numbers, size + 3);
-      return [
-        ...(number ? number.draw(margin, y) : []),
-        ...text(words, style).draw(margin + indent, y),
-      ];
+      return [...(number ? number.draw(margin, y) : []), ...text(words, style).draw(margin + indent, y)];
     }),
   ];
   const area = { width, height: whole };

@@ -101,7 +101,9 @@ function element(tag: string, attributes: Attributes, content?: string): string 
 }
 
 const attributeName = (name: string): string =>
-  /^(viewBox|textLength|lengthAdjust)$/.test(name) ? name : name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  /^(viewBox|textLength|lengthAdjust)$/.test(name)
+    ? name
+    : name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
 /** The last digits of a sine differ between JavaScript engines, and nobody sees them. */
 const rounded = (value: string): string => value.replace(/(\d\.\d{3})\d+(?![\de])/g, '$1');

@@ -25,15 +25,13 @@ const ICONS: Readonly<Record<string, IconName>> = {
 };
 
 export function addAgents(map: MapDrawing): void {
-  const { layout, contents } = map;
-  const isIntroduced = introducesAgents(map);
-  for (const [i, column] of layout.columns.entries())
-    for (const agent of agentsOn(map, column, isIntroduced ? contents.agents[i] : undefined))
-      addAgent(map, agent, column.node ?? '');
+  const introduced = introducesKubelet(map) ? 'kubelet' : undefined;
+  for (const column of map.layout.columns)
+    for (const agent of agentsOn(map, column, introduced)) addAgent(map, agent, column.node ?? '');
 }
 
-/** Where icons have no room for names, each node names one of them, while there is nothing else to say in that line. */
-function introducesAgents(map: MapDrawing): boolean {
+/** Where icons have no room for names, every node names its kubelet, while there is nothing else to say in that line. */
+function introducesKubelet(map: MapDrawing): boolean {
   const { sheet, layout } = map;
   if (!isUncomposed(sheet.focus) || layout.agents.form !== 'icons') return false;
   const hasNotes = sharesNotes(layout) && sheet.boxes.some(({ id }) => id.startsWith('notes/'));

@@ -57,7 +57,9 @@ export function linking(session: Session): Extension {
       });
       return {
         update(update) {
-          if (update.selectionSet || update.focusChanged) pointAtCursor(view);
+          // A paste leaves the cursor at its end, which the reader has not chosen.
+          if (update.transactions.some((one) => one.isUserEvent('input.paste'))) pointAt(view, null);
+          else if (update.selectionSet || update.focusChanged) pointAtCursor(view);
         },
         destroy() {
           stop();
@@ -68,7 +70,7 @@ export function linking(session: Session): Extension {
     {
       eventObservers: {
         mousemove: ({ clientX: x, clientY: y }, view) => pointAt(view, view.posAtCoords({ x, y }, false)),
-        mouseleave: (_, view) => pointAtCursor(view),
+        mouseleave: (_, view) => pointAt(view, null),
       },
     },
   );

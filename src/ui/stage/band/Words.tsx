@@ -167,7 +167,9 @@ function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): Reac
   return (
     <p className={styles.answer} data-answer="">
       <span>{lead.map((line) => clause(line))}</span>
-      {rest.length > 0 && <span>{isFolded ? more : rest.map((line) => clause(line, !(line.isDecisive || isOpened)))}</span>}
+      {rest.length > 0 && (
+        <span>{isFolded ? more : rest.map((line) => clause(line, !(line.isDecisive || isOpened)))}</span>
+      )}
     </p>
   );
 }

@@ -40,7 +40,9 @@ export async function makeFile(order: FileOrder): Promise<File> {
   });
   const blob =
     format === 'svg'
-      ? new Blob([svgOf(scene, { ...look, title, caption, isTooWide: await rulerFor(look) })], { type: 'image/svg+xml' })
+      ? new Blob([svgOf(scene, { ...look, title, caption, isTooWide: await rulerFor(look) })], {
+          type: 'image/svg+xml',
+        })
       : format === 'png'
         ? await pngOf(scene, { ...look, caption })
         : await movieOf(framesOf(film, format, setting), {
