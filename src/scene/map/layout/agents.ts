@@ -9,9 +9,9 @@ import { TEXT } from '../text.ts';
 
 /**
  * A `tall` card has its name below its icon, and a `flat` one beside it, or no icon. Without room for cards, `bare`
- * icons have their names below them, and of mere `icons` only those that matter have.
+ * icons have their names below them, `staggered` ones on two lines, and of mere `icons` only those that matter have.
  */
-type Form = 'tall' | 'flat' | 'bare' | 'icons';
+type Form = 'tall' | 'flat' | 'bare' | 'staggered' | 'icons';
 
 export interface AgentsLayout {
   readonly y: number;
@@ -49,8 +49,20 @@ export interface AgentsRoom {
   readonly hasSwitches: boolean;
 }
 
-const HEIGHTS: Readonly<Record<Form, number>> = { tall: px(58), flat: px(32), bare: px(44), icons: px(42) };
-const BELOW: Readonly<Record<Form, number>> = { tall: px(12), flat: px(8), bare: px(4), icons: px(2) };
+const HEIGHTS: Readonly<Record<Form, number>> = {
+  tall: px(58),
+  flat: px(32),
+  bare: px(44),
+  staggered: px(60),
+  icons: px(42),
+};
+const BELOW: Readonly<Record<Form, number>> = {
+  tall: px(12),
+  flat: px(8),
+  bare: px(4),
+  staggered: px(4),
+  icons: px(2),
+};
 const BUS = { usual: px(26), low: px(18), none: 4 };
 const BADGE = { usual: px(24), small: px(20) };
 const PADDING = px(SPACE[2]);
@@ -71,7 +83,7 @@ const fits = (widths: readonly number[], room: number): boolean =>
 function leastWidth(form: Form, name: string, hasSwitch: boolean): number {
   const extra = hasSwitch ? SWITCH_ROOM : 0;
   if (form === 'flat') return nameWidth(name) + 2 * PADDING + extra;
-  if (form === 'icons') return BADGE.small + extra;
+  if (form === 'icons' || form === 'staggered') return BADGE.small + extra;
   return Math.max(nameWidth(name), BADGE.usual + extra) + (form === 'tall' ? 2 * PADDING : 0);
 }
 
@@ -84,7 +96,14 @@ export function agentsLayoutOf(
       names.map((name) => leastWidth(form, name, hasSwitches)),
       width,
     );
-  const form = ([isLow ? 'flat' : 'tall', 'bare'] as const).find(hasRoom) ?? 'icons';
+  // Two names share the upper line, and the one between them has the lower.
+  const isStaggered =
+    hasBus &&
+    !isLow &&
+    !hasSwitches &&
+    names.length === 3 &&
+    fits(names.filter((_, i) => i !== 1).map(nameWidth), width - px(SPACE[4]));
+  const form = ([isLow ? 'flat' : 'tall', 'bare'] as const).find(hasRoom) ?? (isStaggered ? 'staggered' : 'icons');
   const bus = BUS[hasBus ? (isLow ? 'low' : 'usual') : 'none'];
   const own = HEIGHTS[form] + BELOW[form];
   // Icons take the height of cards where they can, which keeps the line to the API server straight.
@@ -106,7 +125,16 @@ export function agentRow(agents: readonly Agent[], { y, rowY, form }: AgentsLayo
     x = right(area) + gap;
     return form === 'flat' ? flat(agent, area, spare >= BADGE.small + PADDING) : stacked(agent, area, form);
   });
+  if (form === 'staggered') return row.map((one, i) => ({ ...one, caption: captionOf(one, node, i % 2) }));
   return form === 'icons' ? withCaptions(row, node) : row;
+}
+
+const CAPTION_LINE = px(17);
+
+function captionOf({ name, area }: PlacedAgent, node: Rect, line: number): Point {
+  const margin = nameWidth(name) / 2 + PADDING;
+  const x = clamp(centre(area).x, node.x + margin, right(node) - margin);
+  return point(x, bottom(area) + px(10) + line * CAPTION_LINE);
 }
 
 function flat(agent: Agent, area: Rect, hasIcon: boolean): PlacedAgent {
@@ -123,7 +151,8 @@ function stacked(agent: Agent, whole: Rect, form: Form): PlacedAgent {
   const width = Math.min(whole.width, size + (agent.hasSwitch ? SWITCH_ROOM + 4 : 0));
   const head = rect(centre(whole).x - width / 2, top, width, BADGE.usual);
   const sign = rect(head.x, centre(head).y - size / 2, size, size);
-  if (form === 'icons') return { ...agent, area: { ...whole, height: BADGE.usual }, head, sign };
+  if (form === 'icons' || form === 'staggered')
+    return { ...agent, area: { ...whole, height: BADGE.usual }, head, sign };
   return {
     ...agent,
     area: whole,

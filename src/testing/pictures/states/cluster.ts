@@ -34,17 +34,17 @@ export const STATES: States = {
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube- ?proxy.*kubelet.*runtime/, AT_ONCE),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/Scheduler Cloud.*kube-proxy.*kubelet.*runtime/, AT_ONCE),
   'in a cloud': (reader) =>
     reader
       .example('cloud')
       .wait(30_000)
-      .until(/Cloud controller.*3 endpoints/, AT_ONCE),
+      .until(/Scheduler Cloud.*3 endpoints/, AT_ONCE),
   'three control planes': (reader) =>
     reader
       .example('ha')
       .wait(20_000)
-      .until(/control2.*control3.*needs 2 of 3/, AT_ONCE),
+      .until(/1 2 3.*needs 2 of 3( etcd){3}/, AT_ONCE),
   'the control plane’s own node': (reader) =>
     Object.assign(reader.start({ workers: 2 }), { subject: 'Node/kind-control-plane' }).until(/kind-control-plane/),
   'the node is missed': (reader) =>
