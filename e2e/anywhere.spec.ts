@@ -48,7 +48,7 @@ for (const { what, headers, tag } of [
     // Lines stand below each other only where the editor has its styles.
     const [first, second] = await Promise.all([0, 1].map((line) => editor.locator('.cm-line').nth(line).boundingBox()));
     expect(second?.y).toBeGreaterThan((first?.y ?? 0) + 10);
-    expect(await editor.evaluate((element) => getComputedStyle(element).whiteSpace)).toBe('pre');
+    expect(await editor.evaluate((element) => getComputedStyle(element).whiteSpace)).toBe('break-spaces');
     expect(heard).toEqual([]);
     expect(missing).toEqual([]);
   });
