@@ -25,12 +25,12 @@ export function useCamera(scene: Scene, scale: number): Camera {
   const wanted = useStore(session.camera, (state) => state.wanted);
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const { width, height } = scene;
-  // Pinned boxes cover the foot of the stage. The scene may go on below them, as it does on a phone.
   const pinned = scene.boxes.filter(({ isPinned }) => isPinned);
-  const covered = pinned.length === 0 ? 0 : Math.max(...pinned.map(bottom)) - Math.min(...pinned.map(({ y }) => y));
+  const pinnedTop = Math.min(height, ...pinned.map(({ y }) => y));
+  const pinnedEnd = Math.max(pinnedTop, ...pinned.map(bottom));
   const active = scene.boxes.filter(({ isActive, isPinned }) => isActive && !isPinned);
   const [top, end] =
-    active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom)) + covered];
+    active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom))];
   const left = active.length === 0 ? 0 : Math.min(...active.map(({ x }) => x));
   const far = active.length === 0 ? 0 : Math.max(...active.map(right));
   useEffect(() => {
@@ -39,13 +39,13 @@ export function useCamera(scene: Scene, scale: number): Camera {
     if (isMoved) return;
     const { width: wide, height: high, transform } = stage.getState();
     const x = offsetFor(0, left, far, scale, wide, width);
-    const y = offsetFor(0, top, end, scale, high, height);
+    const y = offsetDown(0, [top, end], [pinnedTop, pinnedEnd], scale, high, height);
     if (x === transform[0] && y === transform[1] && scale === transform[2]) return;
     void flow.setViewport(
       { x, y, zoom: scale },
       { duration: prefersReducedMotion() || scale !== transform[2] ? 0 : GLIDE_MS, interpolate: 'linear' },
     );
-  }, [flow, stage, wanted, isMoved, scale, width, height, left, far, top, end]);
+  }, [flow, stage, wanted, isMoved, scale, width, height, left, far, top, end, pinnedTop, pinnedEnd]);
   useEffect(() => {
     Object.assign(zoomOf(session), { zoomIn: flow.zoomIn, zoomOut: flow.zoomOut });
   }, [session, flow]);
@@ -68,7 +68,7 @@ export function useCamera(scene: Scene, scale: number): Camera {
       } = stage.getState();
       const to = {
         x: offsetFor(x, area.x, right(area), zoom, wide, width),
-        y: isPinned ? y : offsetFor(y, area.y, bottom(area) + covered, zoom, high, height),
+        y: isPinned ? y : offsetDown(y, [area.y, bottom(area)], [pinnedTop, pinnedEnd], zoom, high, height),
         zoom,
       };
       if (to.x === x && to.y === y) return;
@@ -76,6 +76,22 @@ export function useCamera(scene: Scene, scale: number): Camera {
       remember(to);
     },
   };
+}
+
+type Stretch = readonly [from: number, to: number];
+
+/** Pinned boxes cover the foot of the stage. What lies below them, as a phone's table does, is shown with them at its head. */
+function offsetDown(
+  offset: number,
+  [from, to]: Stretch,
+  pinned: Stretch,
+  zoom: number,
+  room: number,
+  whole: number,
+): number {
+  const [top, end] = pinned;
+  if (from < end) return offsetFor(offset, from, to + end - top, zoom, room, whole);
+  return offsetFor(offsetFor(offset, top, whole, zoom, room, whole), from, to, zoom, room, whole);
 }
 
 /** The offset nearest to `offset` at which a stretch of the scene is in sight; its beginning if not all of it fits. */
