@@ -40,11 +40,19 @@ const hiddenBy = (cover: Locator): Promise<string[]> =>
     const own = element.getBoundingClientRect();
     const inSight =
       '[data-part^="plug/"], [data-part*="@"], [data-part="scheduler"], [data-part="etcd"], [data-sentence]';
+    // The sentence's element fills the bar, however short the sentence is.
+    const linesOf = (sentence: HTMLElement): DOMRect[] =>
+      [sentence, ...sentence.querySelectorAll(':not(.visually-hidden)')]
+        .flatMap(({ childNodes }) => [...childNodes].filter((child) => child instanceof Text))
+        .flatMap((text) => {
+          const range = new Range();
+          range.selectNode(text);
+          return [...range.getClientRects()];
+        });
+    const isHidden = ({ left, right, top, bottom }: DOMRect): boolean =>
+      left < own.right && own.left < right && top < own.bottom && own.top < bottom;
     return [...document.querySelectorAll<HTMLElement>(inSight)]
-      .filter((one) => {
-        const { left, right, top, bottom } = one.getBoundingClientRect();
-        return left < own.right && own.left < right && top < own.bottom && own.top < bottom;
-      })
+      .filter((one) => (one.dataset.part ? [one.getBoundingClientRect()] : linesOf(one)).some(isHidden))
       .map(({ dataset }) => dataset.part ?? 'the sentence');
   });
 
