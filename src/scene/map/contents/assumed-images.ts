@@ -31,7 +31,7 @@ const MOST_MARKED = 2;
 export function assumedImagesIn({ rows }: Contents): Note | undefined {
   const { length } = rows.filter(({ aside }) => aside);
   if (length <= MOST_MARKED) return undefined;
-  return { words: TEXT.row.assumedImages(length), colour: SOFT };
+  return { words: TEXT.row.assumedImages(length), short: TEXT.row.assumedImagesShort(length), colour: SOFT };
 }
 
 /** Whoever has described an image knows that it is not a real one. */

@@ -37,7 +37,7 @@ function stateOf(map: MapDrawing, pod: ShownPod): Note | undefined {
   const wait = waitOn(map, pod);
   const { word, tone } = pod;
   if (wait === undefined) return word === undefined ? undefined : { words: word, colour: tone };
-  if (tone === BAD && word) return { words: `${word} · ${wait.short || wait.words}`, short: word, colour: BAD };
+  if (tone === BAD && word) return { words: `${word} · ${wait.words}`, short: word, colour: BAD };
   return { words: wait.words, short: wait.short || word, colour: WARN };
 }
 
