@@ -105,11 +105,11 @@ it('a failing pod is red whatever its version, and keeps the telling part of a l
   }
 });
 
-it('on a phone, the API server lists the pods of a lone workload, and the agents are named once', () => {
+it('on a phone, the API server lists the pods of a lone workload, and every node names its kubelet', () => {
   const scene = look(running(), { width: 388, height: 612 });
   expect(scene.height).toBeLessThanOrEqual(612);
   expect(named(scene, 'record/Pod/')).toHaveLength(3);
-  expect(wordsOf(scene, 'name/')).toEqual(['kube-proxy', 'kubelet', 'runtime']);
+  expect(wordsOf(scene, 'name/')).toEqual(['kubelet', 'kubelet', 'kubelet']);
 });
 
 it('twelve workloads fit above the dock, and the users’ Service has its sign', () => {

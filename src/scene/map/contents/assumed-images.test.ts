@@ -22,7 +22,7 @@ it('marks each assumed image in free play, but not a described one', () => {
       { staging: isFreePlay ? FREE_PLAY : undefined },
       { width: 1440, height: 750 },
     );
-    return boxes.filter((box) => textOf([box]).includes('unknown image')).map(({ id }) => id);
+    return boxes.filter((box) => /unknown image|images assumed/.test(textOf([box]))).map(({ id }) => id);
   };
   watched.cluster.apply(
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: orrery-images}, data: {a: "image: my/own"}}',
