@@ -274,7 +274,7 @@ test('an answer has its chain, and a finding its repair, and the saved lab keeps
   await expect(panelOf(page).locator('[data-answer]')).toContainText('ready', { timeout: 60_000 });
   await inPanel(page, 'story-controls.howItHappened').click({ timeout: 60_000 });
   const first = mainSteps(panelOf(page)).first();
-  await first.click();
+  await first.press('Enter');
   await expect(panelOf(page).locator('[data-answer]')).toBeHidden();
   await tab(page, 'dock.tools.terminal').click();
   await typeLine(page, 'kubectl rollout status deploy/web | grep rolled');
