@@ -54,6 +54,7 @@ class Reader {
     if (this.made.length < 2) return;
     const name = this.made.pop() as string;
     await typeLine(this.page, 'undo');
+    await expect(terminalOutput(this.page)).toContainText(new RegExp(`Undone: kubectl create [a-z ]+ ${name}`));
     await expect(terminalOutput(this.page)).not.toContainText(`${name} created`);
     this.undone.push(name);
   }
@@ -90,7 +91,7 @@ class Reader {
   }
 
   async expectAllBack(): Promise<void> {
-    for (const name of this.made) await expect(terminalOutput(this.page)).toContainText(name);
+    for (const name of this.made) await expect(terminalOutput(this.page)).toContainText(`${name} created`);
     for (const name of this.undone) await expect(terminalOutput(this.page)).not.toContainText(`${name} created`);
     await expect(editor(this.page)).toContainText(this.draft);
   }

@@ -286,6 +286,49 @@ describe('going forward', () => {
   });
 });
 
+describe('a run that was stored as soon as its last command was typed', () => {
+  const CREATE = 'kubectl create configmap mine';
+  const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
+
+  function storedAfter(line: string): Run {
+    const reader = new Reader({ hasWeb: false });
+    reader.input(typed(line));
+    return JSON.parse(JSON.stringify(reader.ask({ ask: 'ownRun', isQuick: true })?.run));
+  }
+
+  function opened(run: Run, isFreePlay = true): Reader {
+    const reader = new Reader({ hasWeb: false });
+    reader.send({ type: 'freePlay', isOn: isFreePlay });
+    reader.send({ type: 'load', run });
+    reader.pass();
+    return reader;
+  }
+
+  it.each(['before', 'after'])('shows its output, if the page asks for free play %s it opens the run', (when) => {
+    const run = storedAfter(CREATE);
+    const reader = opened(run, when === 'before');
+    reader.send({ type: 'freePlay', isOn: true });
+    reader.pass();
+    expect(reader.terminal).toMatchObject({ text: expect.stringContaining('mine created'), waitsFor: 'command' });
+    expect(reader.now).toBe(run.until.at);
+    expect(reader.undo()).toBe(`Undone: ${CREATE}`);
+  });
+
+  it('does not jump to the end of a command that waits', () => {
+    const run = storedAfter('sleep 60');
+    const reader = opened(run);
+    expect(reader.terminal.text).toContain('sleep 60');
+    expect(reader.now).toBe(run.until.at);
+  });
+
+  it('takes an `undo` that comes before the next tick', () => {
+    const reader = opened(storedAfter(CREATE), false);
+    reader.send({ type: 'freePlay', isOn: true });
+    reader.input(typed('undo'));
+    expect(reader.said.find((one) => one.type === 'undoTyped')?.text).toContain(`Undone: ${CREATE}`);
+  });
+});
+
 describe('undo', () => {
   it('takes back the changes one by one, and passes over reads, refusals and itself', { tags: 'long' }, () => {
     const reader = new Reader();

@@ -29,9 +29,9 @@ interface FreePlayHost {
 
 /** What an action does to the clock and the history when the reader directs the cluster, and no lesson or script does. */
 export class FreePlay {
-  isAskedFor = false;
+  private isAskedFor = false;
   /** The reader wants results before steps. */
-  isBrisk = false;
+  private isBrisk = false;
   private readonly host: FreePlayHost;
   /** In a detour, how many inputs belong to the stops. */
   private lessonInputs: number | undefined;
@@ -40,6 +40,14 @@ export class FreePlay {
 
   constructor(host: FreePlayHost) {
     this.host = host;
+  }
+
+  /** The page may say so before or after it has opened a run. */
+  set(isOn: boolean, isBrisk: boolean): void {
+    const begins = isOn && !this.isAskedFor;
+    this.isAskedFor = isOn;
+    this.isBrisk = isBrisk;
+    if (begins) this.showLastResult();
   }
 
   /** A detour is free play too. */
@@ -79,15 +87,28 @@ export class FreePlay {
   }
 
   /** Call it when an input has been entered. Says whether its result will come without waiting for the story. */
-  hurries(history: History, input: Act): boolean {
+  hurries(history: History, input: Act, mayJump = true): boolean {
     const { player } = this.host;
     const terminal = terminalOf(input);
     // At a fixed speed, a picture shows a click's request on its way.
     const isAwaited = terminal !== undefined || input.act === 'apply' || player.speed === 'story';
     if (!isAwaited || input.act === 'saveFile' || terminal === HIDDEN_TERMINAL || !this.triesInCopies(history))
       return false;
-    player.results.expect(history, terminal);
+    player.results.expect(history, terminal, mayJump);
     return true;
+  }
+
+  /**
+   * A run is stored as soon as an input is entered, so it may end before the result that its reader has seen. That result is
+   * shown ahead of the clock again, and the clock stays at the stored moment.
+   */
+  showLastResult(): void {
+    const { history } = this.host.shown;
+    const last = history?.script.inputs.slice(history.setUpInputs).at(-1);
+    if (history === undefined || last === undefined || history.isPast) return;
+    const { now, isTypedIn } = history.cluster;
+    const isUnderWay = isTypedIn || history.pending.length > 0;
+    if (isUnderWay && now <= last.at + PROMPT_MS) this.hurries(history, last.input, false);
   }
 
   undo(history: History): void {
@@ -122,9 +143,10 @@ export class FreePlay {
     return true;
   }
 
-  /** The reader has seen a result, so it belongs to the history, and whatever comes next happens after it. */
+  /** The reader has seen a result or is about to, so it belongs to the history, and whatever comes next happens after it. */
   catchUp(history: History): void {
     const { results } = this.host.player;
+    results.tryAtOnce(history);
     const ahead = results.aheadOf(history);
     if (ahead !== undefined) history.advanceTo(ahead.changedAt);
     results.forget();

@@ -160,8 +160,7 @@ export class Host {
         if (history !== undefined) this.undo(history);
         break;
       case 'freePlay':
-        this.freePlay.isAskedFor = message.isOn;
-        this.freePlay.isBrisk = message.isBrisk === true;
+        this.freePlay.set(message.isOn, message.isBrisk === true);
         break;
       case 'forward':
         if (history !== undefined) player.forward(history, message.by);
@@ -325,6 +324,7 @@ export class Host {
     this.freePlay.noteDetour(undefined);
     this.compare(null);
     this.show(record);
+    this.freePlay.showLastResult();
     before?.tree.close();
     return history;
   }

@@ -17,7 +17,7 @@ export const pendingActsIn = (history: History): Pending[] => history.pending.fi
  */
 export class Results {
   /** The action whose first second has yet to be tried. */
-  private asked: { readonly terminal: string | undefined; trial?: Trial } | undefined;
+  private asked: { readonly terminal: string | undefined; readonly mayJump: boolean; trial?: Trial } | undefined;
   /** It has tried that second. */
   private first: Trial | undefined;
   /** The action has not ended in that second, and it is not known yet whether it will. */
@@ -25,11 +25,11 @@ export class Results {
   /** The copies hold only as long as the run has no other inputs. */
   private inputs = 0;
 
-  /** An input has just been entered. */
-  expect(history: History, terminal: string | undefined): void {
+  /** An input has just been entered. With `mayJump`, the clock goes to the end of an action that is waiting. */
+  expect(history: History, terminal: string | undefined, mayJump: boolean): void {
     this.forget();
     this.inputs = history.script.inputs.length;
-    if (terminal !== undefined || pendingActsIn(history).length > 0) this.asked = { terminal };
+    if (terminal !== undefined || pendingActsIn(history).length > 0) this.asked = { terminal, mayJump };
   }
 
   forget(): void {
@@ -78,6 +78,12 @@ export class Results {
     return (isOfPrompt ? this.aheadOf(history)?.copy : undefined) ?? history.cluster;
   }
 
+  /** The next action does not wait for a tick to try the first second of this one. */
+  tryAtOnce(history: History): void {
+    if (this.asked !== undefined && history.script.inputs.length === this.inputs)
+      this.tryFirstSecond(history, this.asked, () => false);
+  }
+
   /** Works on. Once it is known when a waiting action ends, that time is returned. */
   goOn(history: History, stop: Stop): number | undefined {
     if (history.script.inputs.length !== this.inputs) this.forget();
@@ -94,17 +100,17 @@ export class Results {
 
   private tryFirstSecond(
     history: History,
-    { terminal, trial: begun }: NonNullable<Results['asked']>,
+    { terminal, mayJump, trial: begun }: NonNullable<Results['asked']>,
     stop: Stop,
   ): void {
     const { cluster } = history;
     const trial = begun ?? new Trial(cluster, pendingActsIn(history), terminal);
-    this.asked = { terminal };
+    this.asked = { terminal, mayJump };
     const end = trial.goOn(cluster.now + PROMPT_MS, stop);
-    this.asked = end === undefined ? { terminal, trial } : undefined;
+    this.asked = end === undefined ? { terminal, mayJump, trial } : undefined;
     if (end === undefined) return;
     this.first = trial;
-    this.waiting = end === 'late' ? {} : undefined;
+    this.waiting = end === 'late' && mayJump ? {} : undefined;
     for (const [input, outcome] of trial.outcomes) {
       input.reply?.(outcome);
       input.reply = undefined;

@@ -67,6 +67,8 @@ export class Keeper {
   #opening = 0;
   /** The tab goes on pointing to a cluster that it could not open. */
   #hasTriedToOpen = false;
+  /** Asks the engine for the shown run now. Undefined until keeping has started. */
+  #keepNow: (() => void) | undefined;
 
   constructor(session: Session) {
     this.#session = session;
@@ -85,13 +87,17 @@ export class Keeper {
       !keeping.signal.aborted && place.addressOf() !== undefined && !guideOf(session)?.isUnderWay;
     const ask = (): Promise<Taken | undefined> => this.#ask(place);
     const stopFollowing = follow(session, ask, (taken) => taken && this.#take(taken), isWanted);
+    const keep = (isUrgent: boolean): void => {
+      if (session.mirror.run > 0 && isWanted()) void ask().then((taken) => taken && this.#take(taken, isUrgent));
+    };
     const stopHearing = session.source.subscribe(({ type }) => {
       if (type === 'died') this.#restart();
       // The engine answers in order, so an act is saved before it shows any output.
-      const isUrgent = type === 'replacing' || (type === 'changed' && !session.mirror.isCrowded);
-      if (isUrgent && session.mirror.run > 0 && isWanted())
-        void ask().then((taken) => taken && this.#take(taken, true));
+      if (type === 'replacing' || (type === 'changed' && !session.mirror.isCrowded)) keep(true);
     });
+    this.#keepNow = () => void (session.mirror.isCrowded || keep(false));
+    // The reader may have acted already.
+    this.#keepNow();
     const saveAtOnce = (): void => void (isWanted() && this.#saveAtOnce());
     beforeLeaving(saveAtOnce, keeping.signal);
     return () => {
@@ -127,6 +133,8 @@ export class Keeper {
       restoreUnsent(session, cluster.unsent);
       const entry = this.#begin(session.mirror.run, summary.isOwn, released ? undefined : { id, storage });
       entry.newest = cluster;
+      // What the reader did while the run was being opened has just been sent to the engine.
+      this.#keepNow?.();
       return 'shown';
     } finally {
       stopHearing();
