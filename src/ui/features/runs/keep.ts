@@ -93,9 +93,9 @@ export class Keeper {
     const stopHearing = session.source.subscribe(({ type }) => {
       if (type === 'died') this.#restart();
       // The engine answers in order, so an act is saved before it shows any output.
-      if (type === 'replacing' || (type === 'changed' && !session.mirror.isCrowded)) keep(true);
+      if (type === 'replacing' || type === 'changed') keep(true);
     });
-    this.#keepNow = () => void (session.mirror.isCrowded || keep(false));
+    this.#keepNow = () => keep(false);
     // The reader may have acted already.
     this.#keepNow();
     const saveAtOnce = (): void => void (isWanted() && this.#saveAtOnce());

@@ -145,7 +145,7 @@ const faults = (session: Session, kinds: readonly string[]): Entry[] =>
   kinds.map((id) => ({ id, group: 'faults', label: faultWords(id).title, run: () => openBreak(session, null, id) }));
 
 function closeUps(session: Session): Entry[] {
-  const views = Object.entries(VIEW_TITLES).filter(([id]) => id !== 'machines');
+  const views = Object.entries(VIEW_TITLES).filter(([id]) => id !== 'machines' && id !== 'architecture');
   return [
     ...views.map(([id, label]) => ({ id, label, run: () => openView(session, id) })),
     ...IDEAS.map((idea) => ({
