@@ -9,10 +9,9 @@ import { hostOf } from '../../kernel/types.ts';
 import { usable } from '../../os/network/fragments.ts';
 import { servicePorts } from '../../os/network/service-ports.ts';
 import type { Inspected } from './inspected.ts';
-import { recentWrites, type Write } from './writes.ts';
+import { recentMessages, recentWrites, type Write } from './writes.ts';
 
 const MOST_SHUTDOWNS = 12;
-const MOST_MESSAGES = 30_000;
 const KILLED = 137;
 /** Requests are listed from so long before the deletion. */
 const BEFORE_MS = 10_000;
@@ -86,11 +85,10 @@ interface RuleWrite {
 }
 
 /** What each kube-proxy has written for a Service, newest first. */
-function ruleWrites({ log, now, processes }: Kernel, service: string): RuleWrite[] {
+function ruleWrites(kernel: Kernel, service: string): RuleWrite[] {
+  const { now, processes } = kernel;
   const writes: RuleWrite[] = [];
-  let left = MOST_MESSAGES;
-  for (const { body, from, dueAt } of log.backwards()) {
-    if (left-- === 0) break;
+  for (const { body, from, dueAt } of recentMessages(kernel)) {
     if (body.type !== 'iptablesRestore' || dueAt > now || !processes.has(from)) continue;
     const rules = body.rules.set.find(([key]) => key === service)?.[1];
     if (rules === undefined) continue;

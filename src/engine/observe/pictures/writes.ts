@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
+import { isLight } from '../light-body.ts';
 
 /** One committed change of an object. */
 export interface Write<T> {
@@ -15,11 +16,14 @@ export interface Write<T> {
 const RECENT_MS = 20 * 60_000;
 const MOST_MESSAGES = 30_000;
 
-/** Newest first. */
-function* recentMessages({ log, now }: Kernel): Generator<Message> {
+/**
+ * Newest first, and all with their whole bodies. The log shrinks its older messages, sooner when memory is short, and the
+ * recent past ends at the first of them: skipping it would leave gaps between the few that stay whole.
+ */
+export function* recentMessages({ log, now }: Kernel): Generator<Message> {
   let left = MOST_MESSAGES;
   for (const message of log.backwards()) {
-    if (message.sentAt < now - RECENT_MS || left-- === 0) return;
+    if (message.sentAt < now - RECENT_MS || left-- === 0 || isLight(message.body)) return;
     if (message.sentAt <= now) yield message;
   }
 }
