@@ -44,6 +44,7 @@ export default function SecretsDialog({ about, isForClass, answer }: ShareQuesti
           <p className={form.note}>{TEXT.renamed(listed([...new Set(renamed.map(({ name }) => name))]))}</p>
         )}
         {!isIncluded && changes !== undefined && <Changed changes={changes} />}
+        <p className={form.note}>{TEXT.rest}</p>
         {isForClass && <p className={form.note}>{TEXT.forClass}</p>}
         {replaced.length > 0 && (
           <label className={form.check}>
