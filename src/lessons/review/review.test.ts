@@ -206,7 +206,7 @@ it('the condition that is suggested for a drain holds against a dry run and agai
   expect(isDrainedBy(`kubectl scale deployment web --replicas=0; ${solution}`)).toBe(false);
 });
 
-it('a task that looks only at the terminal is made to ask for the result, and for the app that it is about', {
+it('no dry run passes a task that looks only at the terminal, and a task is made to ask for the app that it is about', {
   tags: 'long',
 }, () => {
   const tasks = [
@@ -226,10 +226,8 @@ it('a task that looks only at the terminal is made to ask for the result, and fo
   const stops = [{ name: 'All', prepare: [CREATE, { wait: deploy.until }], tasks }];
   const lesson = lessonOf(JSON.stringify({ lesson: 2, title: 'Lab', cluster: { workers: 2 }, stops }));
   expect(reviewOf({ lesson, isHomework: true }).doubts.map(({ kind, tighter }) => tighter ?? kind)).toEqual([
-    expect.stringContaining('{ objects: Deployment/web, where: { spec.replicas: 2 } }'),
-    '[{ output: configmap/a }, { objects: ConfigMap/a }]',
-    'dry-run',
-    expect.stringContaining('{ pods: app=web, are: ready }'),
+    expect.stringContaining('output: "web scaled" }, { pods: app=web, are: ready }'),
+    '[{ objects: Deployment/web, where: { metadata.labels.a: b } }, { pods: app=web, are: ready }]',
   ]);
 });
 
