@@ -14,8 +14,10 @@ export interface Blame {
   readonly isSkipped?: true;
 }
 
-/** What copies of a cluster have shown so far. The blame comes first, and then the prognoses. */
+/** What copies of a cluster have shown so far. An obvious repair comes first, then the blame, and then the prognoses. */
 export interface Forecast {
+  /** It has worked in a copy, and is given until the forecast is complete. */
+  readonly obvious?: Omit<Prognosis, 'outlook'>;
   readonly blame?: Blame;
   readonly prognoses: readonly Prognosis[];
 }

@@ -1,9 +1,9 @@
-/** All that copies of a cluster can tell about its findings: first which change is to blame, and then what will happen. */
+/** All that copies of a cluster can tell about its findings: an obvious repair, which change is to blame, and then what will happen. */
 import { type Forecast, withBlame } from '../../../model/protocol/blame.ts';
 import type { Prognosis } from '../../../model/protocol/diagnosis.ts';
 import { blameIn } from '../blame/blame.ts';
 import type { Replayable } from '../blame/replay.ts';
-import { prognosesOf } from './prognosis.ts';
+import { obviousRepairOf, prognosesOf } from './prognosis.ts';
 
 /** It pauses often, so that a worker can go on with its frames. Each time it says what it knows so far. */
 export type ForecastWork = Generator<Forecast, Forecast>;
@@ -15,7 +15,8 @@ export function* forecastOf(start: Replayable): ForecastWork {
   yield { prognoses: [] };
   const diagnosis = start.examine();
   if (diagnosis.findings.length === 0) return { prognoses: [] };
-  const { blame, repairs } = yield* telling(blameIn(start, diagnosis), () => ({ prognoses: [] }));
+  const obvious = yield* telling(obviousRepairOf(start, diagnosis), () => ({ prognoses: [] }));
+  const { blame, repairs } = yield* telling(blameIn(start, diagnosis), () => ({ obvious, prognoses: [] }));
   const isShown = ({ id }: { readonly id: string }): boolean => diagnosis.candidates.has(id);
   const findings = withBlame(diagnosis.findings, blame).filter(isShown);
   const candidates = new Map(findings.map(({ id }) => [id, repairs.get(id) ?? diagnosis.candidates.get(id) ?? []]));
@@ -36,7 +37,7 @@ export function* forecastOf(start: Replayable): ForecastWork {
       { findings, all: diagnosis.findings.filter(({ id }) => !(id in blame.merged)), candidates },
       known,
     ),
-    soFar,
+    () => ({ obvious, ...soFar() }),
   );
   return soFar();
 }

@@ -1,6 +1,6 @@
 /** Plays the future in copies of a cluster: once with nobody's help, and once for each repair that is worth trying. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/objects/keys.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Outcome } from '../../../model/protocol/act.ts';
 import { idOfSymptom } from '../../../model/protocol/blame.ts';
@@ -32,6 +32,8 @@ export interface Copy extends ActTarget {
 const HORIZON_MS = 600_000;
 /** A crash loop is invisible for a while after each start, so a recovery has to last this long. */
 const LASTING_MS = 90_000;
+/** A repair that takes longer to work is not obvious. */
+const OBVIOUS_WITHIN_MS = 30_000;
 const MESSAGES_AT_ONCE = 50;
 /** A busy cluster is followed for less time. */
 const MOST_MESSAGES = 150_000;
@@ -68,6 +70,27 @@ export function* prognosesOf(
   }
 }
 
+/**
+ * A mistake in a Service or an Ingress does not heal by itself, and the rules' repair changes only the wrong field. So
+ * the first one's repair need not wait for the blame and the outlook, which cost ten times as much as trying it.
+ */
+export function* obviousRepairOf(
+  start: Copy,
+  { findings, candidates }: FullDiagnosis,
+): Generator<void, Omit<Prognosis, 'outlook'> | undefined> {
+  const finding = findings.find(
+    ({ id, subject }) => /^(Service|Ingress)\//.test(subject) && candidates.get(id)?.length,
+  );
+  const repair = finding && candidates.get(finding.id)?.[0];
+  const changesSubject = repair?.acts.every(
+    (act) => act.act === 'patch' && keyOf(act.ref.kind, act.ref.namespace, act.ref.name) === finding?.subject,
+  );
+  if (!finding || !repair || !changesSubject) return undefined;
+  yield;
+  const works = yield* repairs(start, findings, new Set(), finding, repair, OBVIOUS_WITHIN_MS + LASTING_MS);
+  return works ? { id: finding.id, repair } : undefined;
+}
+
 /** Such a finding would vanish with the users, because only their requests show it. */
 const needsUsers = ({ symptoms, fact }: Finding): boolean =>
   symptoms.length > 0
@@ -84,12 +107,12 @@ function* copyFor(start: Copy, findings: readonly Finding[]): Generator<void, Co
 }
 
 /** Advances a copy, and hands its findings to `look` now and then until that returns true. */
-function* watch(copy: Copy, look: (findings: readonly Finding[]) => boolean): Generator<void> {
+function* watch(copy: Copy, look: (findings: readonly Finding[]) => boolean, forMs = HORIZON_MS): Generator<void> {
   const began = copy.now;
   const mostDelivered = copy.kernel.delivered + MOST_MESSAGES;
   const mostSent = copy.usersTotal().sent + MOST_REQUESTS;
-  while (copy.now < began + HORIZON_MS && copy.kernel.delivered < mostDelivered && copy.usersTotal().sent < mostSent) {
-    const next = Math.min(began + HORIZON_MS, copy.now + intervalAfter(copy.now - began));
+  while (copy.now < began + forMs && copy.kernel.delivered < mostDelivered && copy.usersTotal().sent < mostSent) {
+    const next = Math.min(began + forMs, copy.now + intervalAfter(copy.now - began));
     while (copy.now < next) {
       let left = MESSAGES_AT_ONCE;
       copy.advanceTo(Math.min(next, copy.now + 1_000), () => --left <= 0);
@@ -180,6 +203,7 @@ function* repairs(
   coming: ReadonlySet<string>,
   finding: Finding,
   { acts }: Repair,
+  withinMs = HORIZON_MS,
 ): Generator<void, boolean> {
   const copy = yield* copyFor(start, before);
   for (const act of acts) {
@@ -199,10 +223,11 @@ function* repairs(
   const endsFault = acts.every(({ act }) => act === 'heal');
   let since: number | undefined;
   const hasLasted = (): boolean => since !== undefined && copy.now - since >= LASTING_MS;
-  yield* watch(copy, (later) => {
+  const look = (later: readonly Finding[]): boolean => {
     const isWell = later.every(({ id }) => (endsFault ? id !== finding.id : others.has(id)));
     since = isWell ? (since ?? copy.now) : undefined;
     return hasLasted();
-  });
+  };
+  yield* watch(copy, look, withinMs);
   return hasLasted();
 }

@@ -64,6 +64,20 @@ it('keeps a repair during the next forecast, unless its object is changed or tha
   expect(after({})).toEqual({});
 });
 
+it('offers the repair of a selector long before the blame and the outlook are known', () => {
+  const cluster = running.fork();
+  cluster.run('kubectl create service clusterip web --tcp=80');
+  cluster.run('kubectl set selector service web app=wep');
+  cluster.advance(5_000);
+  const { findings } = cluster.diagnosis();
+  const repairs = new StandingRepairs(() => undefined);
+  for (const known of cluster.forecast()) {
+    if (known.blame) break;
+    repairs.learn({ ...known, isDone: false }, findings);
+  }
+  expect(Object.values(repairs.of(findings))).toMatchObject([{ command: 'kubectl set selector service/web app=web' }]);
+});
+
 it('does not say of pods on their way that Kubernetes will not fix them', () => {
   const starting: Finding = { ...FINDING, harm: 'starts', fact: { say: 'pods-start', app: 'web' } };
   expect(outlookToSay(starting, NEVER)).toBeUndefined();

@@ -30,16 +30,12 @@ export class StandingRepairs {
   }
 
   /** A forecast that is under way may not have come to a finding's repair yet. */
-  learn({ prognoses, isDone }: Forecast & { readonly isDone: boolean }, findings: readonly Finding[]): void {
+  learn({ obvious, prognoses, isDone }: Forecast & { readonly isDone: boolean }, findings: readonly Finding[]): void {
     if (isDone) this.forget();
+    if (obvious?.repair && !(obvious.id in this.of(findings))) this.#keep(obvious.id, obvious.repair, findings);
     for (const { id, outlook, repair } of prognoses) {
       if (outlook.heals === 'fully') this.#tested.delete(id);
-      if (repair === undefined) continue;
-      const keys = [
-        ...findings.flatMap((one) => (one.id === id ? one.subject : [])),
-        ...repair.acts.flatMap((act) => ('ref' in act ? keyOf(act.ref.kind, act.ref.namespace, act.ref.name) : [])),
-      ];
-      this.#tested.set(id, { repair, keys, asked: this.#askedOf(keys) });
+      if (repair) this.#keep(id, repair, findings);
     }
   }
 
@@ -49,6 +45,14 @@ export class StandingRepairs {
       ([id, { keys, asked }]) => findings.some((one) => one.id === id) && asked === this.#askedOf(keys),
     );
     return Object.fromEntries(standing.map(([id, { repair }]) => [id, repair]));
+  }
+
+  #keep(id: string, repair: Repair, findings: readonly Finding[]): void {
+    const keys = [
+      ...findings.flatMap((one) => (one.id === id ? one.subject : [])),
+      ...repair.acts.flatMap((act) => ('ref' in act ? keyOf(act.ref.kind, act.ref.namespace, act.ref.name) : [])),
+    ];
+    this.#tested.set(id, { repair, keys, asked: this.#askedOf(keys) });
   }
 
   #askedOf(keys: readonly string[]): string {
