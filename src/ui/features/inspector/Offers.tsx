@@ -16,6 +16,7 @@ import { OFFERS as T } from '../selection/text.ts';
 import { useForwards } from '../selection/use-choices.ts';
 import { RunButton } from '../terminal/RunButton.tsx';
 import styles from './Offers.module.css';
+import { inTheirPlaces, type Used } from './offer-places.ts';
 
 /** What can be done with an object, each with the command that does the same. */
 export function Offers({ objectKey }: { readonly objectKey: string }) {
@@ -25,7 +26,8 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   useSecond();
   useForwards();
   useSlowMirror('revision', () => session.mirror.etcdRevision);
-  const offers = actionsInDetails(session, objectKey);
+  const [used, setUsed] = useState<Used & { readonly of: string }>();
+  const offers = inTheirPlaces(actionsInDetails(session, objectKey), used?.of === objectKey ? used : undefined);
   if (object === undefined || offers.length === 0) return null;
   const { isScaled, hasRollouts } = traitsOf(splitKey(objectKey).kind);
   return (
@@ -33,9 +35,9 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
       <ul className={styles.offers}>
         {isScaled && <Scale objectKey={objectKey} deployment={object as Deployment} />}
         {hasRollouts && <Image objectKey={objectKey} workload={object as Deployment | DaemonSet} />}
-        {offers.map(({ id, label, effect, line = '', isDanger, run }) => (
-          <Row key={id} line={line}>
-            <Button look={isDanger ? 'danger' : 'outlined'} className={styles.button} onClick={run}>
+        {offers.map(({ id, label, effect, line = '', isDanger, isGone, run }) => (
+          <Row key={id} line={line} onUse={() => setUsed({ of: objectKey, id, among: offers })}>
+            <Button look={isDanger ? 'danger' : 'outlined'} className={styles.button} disabled={isGone} onClick={run}>
               {label}
             </Button>
             <span>{effect}</span>
@@ -46,9 +48,16 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   );
 }
 
-function Row({ line, children }: { readonly line: string; readonly children: ReactNode }) {
+interface RowProps {
+  readonly line: string;
+  readonly children: ReactNode;
+  /** Either of its buttons was pressed. */
+  onUse?(): void;
+}
+
+function Row({ line, children, onUse }: RowProps) {
   return (
-    <li className={styles.offer}>
+    <li className={styles.offer} onClickCapture={onUse}>
       <div className={styles.act}>{children}</div>
       {line !== '' && (
         <div className={styles.command}>
