@@ -137,17 +137,23 @@ for (const [width, height] of [
 
 test('a selection is broken and restored from its own menu', { tag: '@long' }, async ({ page }) => {
   await openThreeTiers(page);
-  const choose = async (thing: Locator, name: string | RegExp): Promise<void> => {
+  const choose = async (thing: Locator, name: string | RegExp, command?: string): Promise<void> => {
     await thing.press('Enter');
     await button(selectionMenu(page), name).press('Enter');
     await expect(selectionMenu(page)).toBeHidden();
     await expect(page.locator('[data-part]:focus')).toHaveCount(1);
+    if (command) await expect(upperBar(page)).toContainText(command);
     await advance(page, 5);
     await page.keyboard.press('Escape');
   };
   await choose(service(page, 'db'), say('free-play.changes.mistype'));
   await expect(service(page, 'db', 1)).toBeHidden();
-  await choose(service(page, 'db'), like('free-play.changes.select', { service: 'db', name: 'db' }));
+  // A repair looks for a file to correct before it acts.
+  await choose(
+    service(page, 'db'),
+    like('free-play.changes.select', { service: 'db', name: 'db' }),
+    'service/db app=db',
+  );
   await expect(service(page, 'db', 1)).toBeVisible();
 
   const scheduler = button(page, pattern`^${say('scene.scheduler.title')},`);

@@ -6,7 +6,17 @@ import { openTerminal, pane } from './dock.ts';
 import { typeLine } from './free-play.ts';
 import { button, openCluster, service, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';
-import { pattern, say } from './words.ts';
+import { like, pattern, say } from './words.ts';
+
+const DEPLOYMENT = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: web, image: nginx }] }
+`;
 
 const APP = `apiVersion: v1
 kind: Service
@@ -103,6 +113,19 @@ test('a finding marks its line in the file that kubectl has applied, and the rep
   await expect(manifestEditor(page).locator('[data-note]')).toHaveCount(0);
   await typeLine(page, 'grep mine app.yaml');
   await expect(terminalOutput(page)).toContainText('app: web # mine');
+});
+
+test('pointing a Service at its pods corrects the file too, and Delete stays where it is', async ({ page }) => {
+  await applyAndAdvance(page, `${APP.split('---')[0]}---\n${DEPLOYMENT}`, 60);
+  await expect(manifestEditor(page).locator('[data-note]')).toHaveCount(2);
+  await service(page, 'web').press('Enter');
+  const offers = page.getByRole('listitem').filter({ hasText: /kubectl (set selector|delete) service/ });
+  const point = button(offers.first(), like('free-play.changes.select', { service: 'web', name: 'web' }));
+  await point.click();
+  await expect(manifestEditor(page)).toContainText('app: web # mine');
+  await play(page);
+  await expect(service(page, 'web', 1)).toBeVisible();
+  await expect(point).toBeDisabled();
 });
 
 test('an example opens beside an applied text, which an undo makes a draft again', { tag: '@long' }, async ({

@@ -9,8 +9,8 @@ import { useFindingLines } from '../../session/diagnosis/finding-lines.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useProspect } from '../../session/diagnosis/use-prospect.ts';
 import { answerStore } from '../../session/narration/answer.ts';
-import { carryOut } from './last-act.ts';
 import styles from './RepairButton.module.css';
+import { makeRepair } from './repair.ts';
 
 interface RepairButtonProps {
   readonly repair: Repair;
@@ -30,9 +30,7 @@ export function RepairButton({ repair, finding, title, small, onAct }: RepairBut
   if (finding && finding.fault === undefined && repairs[finding.id] === undefined) return null;
   const run = (): void => {
     onAct?.();
-    if (finding && correction)
-      void import('../editor/correct.ts').then(({ correctLine }) => correctLine(session, finding.id, repair));
-    else void carryOut(session, { acts: repair.acts });
+    void makeRepair(session, repair, correction && finding?.id);
   };
   return (
     <Button

@@ -46,5 +46,6 @@ function selecting(service: string, workload: Workload): Offer | undefined {
     id: `select ${service} ${keyIn(workload)}`,
     label: TEXT.changes.select(splitKey(service).name, metadata.name),
     acts: [setSelector(service, labels)],
+    repairs: service,
   };
 }

@@ -65,17 +65,22 @@ function askSoon(session: Session): void {
   asking.timer = setTimeout(() => void askForLines(session), ASK_AFTER_MS);
 }
 
-export async function askForLines(session: Session): Promise<readonly FindingLine[]> {
+async function askForLines(session: Session): Promise<void> {
   const round = ++askingOf(session).round;
-  const { findings, repairs } = findingsOf(session);
+  const { repairs } = findingsOf(session);
+  const { tabs } = draftsStore(session).getState();
+  const lines = await linesWith(session, repairs);
+  if (round === askingOf(session).round) findingLinesStore(session).setState({ lines, tabs, repairs });
+}
+
+/** The findings' lines as they are now, with the corrections that these repairs would make. */
+export async function linesWith(session: Session, repairs: LinesAsked['repairs']): Promise<readonly FindingLine[]> {
+  const { findings } = findingsOf(session);
   const { tabs, active } = draftsStore(session).getState();
   const open = [...new Set([active ?? [], tabs.map(({ path }) => path)].flat())];
   // An untouched example only shares its name with a file.
   const edited = tabs.filter(({ text, base, isUntouched }) => text !== base && !isUntouched);
   const drafts = Object.fromEntries(edited.map(({ path, text }) => [path, text]));
   const isAsked = findings.length > 0 && session.source.isConnected();
-  const lines =
-    (isAsked && (await session.source.query({ ask: 'findingLines', findings, repairs, open, drafts }))) || [];
-  if (round === askingOf(session).round) findingLinesStore(session).setState({ lines, tabs, repairs });
-  return lines;
+  return (isAsked && (await session.source.query({ ask: 'findingLines', findings, repairs, open, drafts }))) || [];
 }
