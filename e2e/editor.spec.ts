@@ -119,6 +119,10 @@ test('pointing a Service at its pods corrects the file too, and Delete stays whe
   await applyAndAdvance(page, `${APP.split('---')[0]}---\n${DEPLOYMENT}`, 60);
   await expect(manifestEditor(page).locator('[data-note]')).toHaveCount(2);
   await service(page, 'web').press('Enter');
+  const finding = page
+    .getByRole('heading', { name: say('inspector.whatIsWrong') })
+    .locator('xpath=ancestor::section[1]');
+  await expect(button(finding, say('health.correct', { line: 6 }))).toBeVisible();
   const offers = page.getByRole('listitem').filter({ hasText: /kubectl (set selector|delete) service/ });
   const point = button(offers.first(), like('free-play.changes.select', { service: 'web', name: 'web' }));
   await point.click();
