@@ -35,12 +35,12 @@ it('an app keeps its colour when another one goes, unless an older one has had t
     cluster.run(command);
     cluster.advance(2_000);
     cluster.publish();
-    return new Apps(state, undefined, kept).colours;
+    return new Apps(state, undefined, { colours: kept }).colours;
   };
   cluster.apply(['shop', 'baker', 'cook'].map((name) => workload(name, { replicas: 0 })));
   const { 'default/baker': _, ...others } = coloursAfter('kubectl create deployment waiter --image=nginx --replicas=0');
   expect(coloursAfter('kubectl delete deployment baker', others)).toEqual(others);
   expect(new Apps(state).colours).not.toEqual(others);
   const twins = { ...others, 'default/waiter': others['default/cook'] as string };
-  expect(new Set(Object.values(new Apps(state, undefined, twins).colours)).size).toBe(3);
+  expect(new Set(Object.values(new Apps(state, undefined, { colours: twins }).colours)).size).toBe(3);
 });

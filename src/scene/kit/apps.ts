@@ -19,8 +19,10 @@ import { workloadKeyOf } from '../../model/pods/workload-key.ts';
 import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { glyphFor } from './app-glyphs.ts';
-import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
+import { APP_COLOURS, LOOK_ALIKES, SYSTEM_COLOUR } from './colours.ts';
 import type { PodStyle } from './drawing/row.ts';
+import type { Memory } from './focus.ts';
+import { type Hues, huesOf } from './hues.ts';
 import type { Colour } from './scene.ts';
 
 /** A workload that no other workload owns, or a pod that has no workload. */
@@ -88,11 +90,13 @@ export class Apps {
   readonly all: readonly App[];
   readonly #colours: ReadonlyMap<string, Colour>;
   readonly #state: ClusterState;
+  readonly #findHues: () => Hues;
+  #hues: Hues | undefined;
   readonly #byKey = new Map<string, App>();
   /** By the UID of a pod's controller, which a thousand pods may share. */
   readonly #byOwner = new Map<string | undefined, App | undefined>();
 
-  constructor(state: ClusterState, colourOf?: (workload: KubernetesObject) => Colour, kept: KeptColours = {}) {
+  constructor(state: ClusterState, colourOf?: (workload: KubernetesObject) => Colour, memory: Memory = {}) {
     this.#state = state;
     const groups = new Map<KubernetesObject, (readonly Pod[])[]>();
     for (const kind of WORKLOAD_KINDS)
@@ -106,10 +110,10 @@ export class Apps {
     const roots = [...groups.keys()].sort(byAge);
     const colours = coloursFor(
       roots.filter((one) => !isSystemKey(keyIn(one))),
-      kept,
+      memory.colours ?? {},
     );
     this.#colours = colours;
-    this.all = roots.map((object) => {
+    const apps = roots.map((object): App => {
       const key = keyIn(object);
       const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
@@ -117,10 +121,30 @@ export class Apps {
       const pods = joined(own);
       const leaving = own.reduce((sum, group) => sum + countOf(group, 'terminating'), 0);
       const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
-      const app = { key, object, isSystem, colour, pods, sample, leaving, revisions: revisionsOf(state, object, own) };
-      this.#byKey.set(key, app);
-      return app;
+      return { key, object, isSystem, colour, pods, sample, leaving, revisions: revisionsOf(state, object, own) };
     });
+    this.#findHues = () => {
+      const workloads = apps
+        .filter(({ isSystem }) => !isSystem)
+        .map(({ object, colour: usual, sample }) => {
+          return { object, name: fullName(object), usual, sample, history: historyOf(state, object) };
+        });
+      return huesOf(workloads, memory.hues);
+    };
+    this.all = memory.hues
+      ? apps.map((app) => ({ ...app, colour: this.hues.of.get(app.object)?.own ?? app.colour }))
+      : apps;
+    for (const app of this.all) this.#byKey.set(app.key, app);
+  }
+
+  get hues(): Hues {
+    this.#hues ??= this.#findHues();
+    return this.#hues;
+  }
+
+  /** The colour of an app's pipes and of its name: in free play, that of the version which serves. */
+  servingColourOf(app: App): Colour {
+    return this.#hues?.of.get(app.object)?.serving ?? app.colour;
   }
 
   get colours(): KeptColours {
@@ -206,9 +230,6 @@ const USUAL = [
 
 const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
 
-/** For each place in `APP_COLOURS`, that of the colour which is most easily taken for it. */
-const LOOK_ALIKES = [5, 4, 2, 3, 1, 0];
-
 /** A Deployment names its ReplicaSets after itself and their `pod-template-hash`, and they name their pods. */
 function deploymentNameOf({ kind, metadata }: KubernetesObject): string | undefined {
   const hash = metadata.labels?.['pod-template-hash'];
@@ -282,11 +303,19 @@ export function selects({ metadata, spec }: Service, { object, pods }: App): boo
 export const revisionNumberOf = ({ metadata }: KubernetesObject): number =>
   Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
+const numberOf = (one: KubernetesObject): number => (one as ControllerRevision).revision ?? revisionNumberOf(one);
+
+/** A workload's ReplicaSets or ControllerRevisions, the oldest first. The API's times are whole seconds. */
+const historyOf = (state: ClusterState, { metadata }: KubernetesObject): KubernetesObject[] =>
+  objectsOf(state, state.ownedBy(metadata.uid ?? '').filter(isRevision)).sort((one, other) =>
+    one.metadata.creationTimestamp === other.metadata.creationTimestamp
+      ? numberOf(one) - numberOf(other)
+      : byAge(one, other),
+  );
+
 function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: Groups): Revision[] {
   const { kind, metadata } = workload;
   const owned = objectsOf<ReplicaSet | ControllerRevision>(state, state.ownedBy(metadata.uid ?? '').filter(isRevision));
-  const numberOf = (one: ReplicaSet | ControllerRevision): number =>
-    'revision' in one ? one.revision : revisionNumberOf(one);
   if (owned.length < 2) return [];
   const isOf = (one: KubernetesObject, { metadata: { labels, ownerReferences } }: Pod): boolean => {
     if (kind === 'Deployment') return ownerReferences?.some(({ uid }) => uid === one.metadata.uid) === true;

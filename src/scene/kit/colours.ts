@@ -27,6 +27,8 @@ export const BAD_LINE = 'var(--bad-line)';
 export const APP_COLOURS: readonly Colour[] = ['aqua', 'lilac', 'lime', 'sky', 'iris', 'mint'].map(
   (name) => `var(--app-${name})`,
 );
+/** For each place in `APP_COLOURS`, that of the colour which is most easily taken for it. */
+export const LOOK_ALIKES = [5, 4, 2, 3, 1, 0];
 export const SYSTEM_COLOUR = 'var(--app-system)';
 
 /** `percent` of a colour, and the rest of another. */

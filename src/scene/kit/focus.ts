@@ -11,6 +11,7 @@ import type { Beat } from '../../model/protocol/story.ts';
 import type { MessageView } from '../../model/state/frame.ts';
 import type { Selection } from '../../model/state/selection.ts';
 import type { Rect } from './geometry.ts';
+import type { SeenHues } from './hues.ts';
 import { isFar, type Staging } from './staging.ts';
 
 export interface Focus {
@@ -44,6 +45,8 @@ export interface Focus {
   readonly speed?: number;
   /** The keys from the users to the cause of the worst trouble. Without a step, the map shows them in full colour. */
   readonly cause?: readonly string[];
+  /** The calls that cannot succeed according to the diagnosis, as `CALLER>SERVICE`. */
+  readonly cutOff?: readonly string[];
   /** The repairs that have worked in a copy of the cluster, by the keys of the workloads and pods that suffer. */
   readonly repairs?: Readonly<Record<string, Repair>>;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
@@ -65,6 +68,8 @@ export interface Memory {
   readonly crop?: Crop;
   /** The colours that the apps have had so far, by `namespace/name`. */
   readonly colours?: Readonly<Record<string, string>>;
+  /** In free play, `Scene.hues` of the scenes before. */
+  readonly hues?: SeenHues;
   /** The faults, losses and objects that were there when the reader took over. The view leaves them out. */
   readonly baseline?: LeftByStops;
   /** The keys of the pods that had a node in the first scene. */

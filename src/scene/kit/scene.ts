@@ -40,6 +40,8 @@ export interface Scene extends Size {
   readonly homes?: Memory['homes'];
   /** On a steady map, for `Memory.columns` of the next scene. */
   readonly columns?: Memory['columns'];
+  /** In free play, for `Memory.hues` of the next scene. */
+  readonly hues?: Memory['hues'];
   readonly table?: SceneTable;
 }
 

@@ -102,5 +102,6 @@ export function sceneOfContents(
   const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, least, 0, scale);
   const { order, arrivals, homes, rowIds: rows, seen: columns } = contents;
   const table = tableOf(sheet, contents, map.layout);
-  return { ...scene, beads: live?.beads, order, arrivals, homes, rows, columns, table };
+  const hues = sheet.focus.memory?.hues && sheet.apps.hues.seen;
+  return { ...scene, beads: live?.beads, order, arrivals, homes, rows, columns, hues, table };
 }

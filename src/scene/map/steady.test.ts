@@ -12,12 +12,14 @@ import { isSystemKey, keyIn } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import '../../words/index.ts';
 import { falseClaims } from '../../testing/map/claims.ts';
+import { callsThatLookHealthy, HueWatch, namelessRows } from '../../testing/map/hues-and-names.ts';
 import { isBelowNodes } from '../../testing/map/owners.ts';
 import { wordCount } from '../../testing/pictures/flaws.ts';
 import { anyFocus, type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
 import { appManifest, THREE_TIERS, type Tier } from '../../testing/scenes/random-apps.ts';
 import { anyIncident, anySituation, bringAbout } from '../../testing/scenes/situations.ts';
+import { callsCutOff } from '../../ui/session/diagnosis/store.ts';
 import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
@@ -81,15 +83,18 @@ const visits = fc.sample(fc.noBias(anyVisit), {
 });
 
 it.each(visits.map((visit, i) => [i, visit] as const))(
-  'in visit %i, no act, step, rewind, selection or terminal moves a column or takes a name',
+  'in visit %i, no act, step, rewind, selection or terminal moves a column or takes a name or a hue',
   (i, { situation: { options, manifest }, clicks }) => {
     let watched = watch(createCluster({ seed: 1, ...options }));
     watched.cluster.apply(manifest);
     watched.cluster.advance(40_000);
     const past = [watched.cluster.fork()];
     const seen = new Map<Size, { readonly structure: string; readonly scene: Scene }>();
+    const hueWatch = new HueWatch();
+    let hues: Scene['hues'] = {};
     const expectSteady = (after: string): void => {
       const { state } = watched;
+      const cutOff = callsCutOff(watched.cluster.diagnosis());
       for (const stage of [...STAGES, ...ABOVE_DOCK])
         for (const { step, selection } of fc.sample(anyFocus(state), {
           seed: i + Math.floor(state.now),
@@ -104,10 +109,12 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
           );
           const focus = {
             step,
-            memory: { order, homes, columns },
+            cutOff,
+            memory: { order, homes, columns, hues },
             selection: isDrawn && !isSystemKey(key) ? selection : null,
           };
           const scene = look(watched, stage, focus);
+          hues = scene.hues;
           const structure = `${state.machineNames()} ${scene.columns?.workloads}`;
           const where = `${JSON.stringify(options)}, ${stage.width} × ${stage.height} px, after ${after}`;
           if (before?.structure === structure) {
@@ -120,6 +127,9 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
               expect(scene.rows, where).not.toContain(`row/${keyIn(service)}`);
           }
           expect(falseClaims(scene, watched), where).toEqual([]);
+          expect(hueWatch.flawsOf(scene, watched), where).toEqual([]);
+          expect(callsThatLookHealthy(scene, cutOff), where).toEqual([]);
+          expect(namelessRows(scene, watched), where).toEqual([]);
           seen.set(stage, { structure, scene });
         }
     };
@@ -139,6 +149,10 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
       past.push(watched.cluster.fork());
       expectSteady(click.does === 'act' ? click.incident.name : click.does);
     }
+    const [first] = watched.cluster.list('Deployment', 'default');
+    if (first) watched.cluster.run(`kubectl delete deployment ${first.metadata.name} --wait=false`);
+    watched.cluster.advance(40_000);
+    expectSteady('a workload has gone');
   },
 );
 

@@ -3,10 +3,12 @@ import { askedScene } from '../../scene/kit/answered.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
+import { seenHues } from './seen-hues.ts';
 import type { Session } from './session.ts';
 
 /** The open view as it is drawn now in a room of that size. */
-export async function sceneNow({ mirror, source, story, view, direction }: Session, size: Size): Promise<Scene> {
+export async function sceneNow(session: Session, size: Size): Promise<Scene> {
+  const { mirror, source, story, view, direction } = session;
   const { address, choices, staging, memory } = view.getState();
   const focus = {
     hasControls: false,
@@ -14,7 +16,7 @@ export async function sceneNow({ mirror, source, story, view, direction }: Sessi
     only: direction.getState().only,
     choices,
     staging,
-    memory,
+    memory: { ...memory, hues: seenHues(session) },
   };
   const drawn = viewFor(address, mirror);
   return askedScene((query) => source.query(query), await loadView(drawn), mirror, focus, size);

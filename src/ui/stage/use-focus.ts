@@ -5,10 +5,11 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Focus } from '../../scene/kit/focus.ts';
 import { combined } from '../../scene/kit/staging.ts';
 import { useSession } from '../session/context.ts';
-import { chainToCause, diagnosisStore, repairsIn } from '../session/diagnosis/store.ts';
+import { callsCutOff, chainToCause, diagnosisStore, repairsIn } from '../session/diagnosis/store.ts';
 import { FREE_PLAY } from '../session/free-play.ts';
 import { chainStore } from '../session/narration/chain.ts';
 import { pointingStore } from '../session/pointing.ts';
+import { seenHues } from '../session/seen-hues.ts';
 import { useView } from '../session/selectors.ts';
 import { useSentence } from './use-sentence.ts';
 
@@ -49,10 +50,11 @@ export function useReaderFocus(hasControls: boolean): Focus {
         controls: { featured: touch },
         secrets: { before: commandsFrom },
       }),
-      memory,
+      memory: { ...memory, hues: seenHues(session) },
       repairs,
     }),
     [
+      session,
       selection,
       choices,
       preview,
@@ -76,12 +78,13 @@ export function useStoryForLayers(): Focus['story'] {
   return useStore(useSession().story, ({ staged }) => (keepsLayers ? undefined : staged));
 }
 
-export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'chain' | 'cause'> {
+export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'chain' | 'cause' | 'cutOff'> {
   const sentence = useSentence();
   const story = useStoryForLayers();
   const chain = useStore(chainStore(useSession()), (state) => state.chain);
   // Each diagnosis has new arrays, and only a different cause is worth drawing the map again.
   const cause = useStore(diagnosisStore(useSession()), (diagnosis) => chainToCause(diagnosis).join(' '));
+  const cutOff = useStore(diagnosisStore(useSession()), (diagnosis) => callsCutOff(diagnosis).join(' '));
   return useMemo(
     () => ({
       step: sentence?.beat,
@@ -89,7 +92,8 @@ export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'ch
       story,
       chain,
       cause: cause.split(' ').filter(Boolean),
+      cutOff: cutOff.split(' ').filter(Boolean),
     }),
-    [sentence, story, chain, cause],
+    [sentence, story, chain, cause, cutOff],
   );
 }

@@ -7,6 +7,7 @@
 import { use, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Position } from '../../replay/mirror/mirror.ts';
+import { Apps } from '../../scene/kit/apps.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
 import type { Scene, View } from '../../scene/kit/scene.ts';
@@ -15,6 +16,7 @@ import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { keepRowOrder, rowOrderOf } from '../session/row-order.ts';
+import { keepHues, seenHues } from '../session/seen-hues.ts';
 import { useDrawnView, usePlayback, useView } from '../session/selectors.ts';
 import { useAnswers } from '../session/use-answers.ts';
 import { useReaderFocus, useStoryFocus } from './use-focus.ts';
@@ -58,7 +60,7 @@ export function useScene({ room: size }: Room, hasControls: boolean): Drawn {
       parts: { context: narrow === undefined },
       room: { hasPanel },
     });
-    const memory = { ...readerFocus.memory, ...rowOrderOf(session) };
+    const memory = { ...readerFocus.memory, ...rowOrderOf(session), hues: seenHues(session) };
     const scene = view(
       narrow?.(mirror) ?? mirror,
       { ...readerFocus, ...focus, staging, memory, answers: answers.current },
@@ -71,6 +73,13 @@ export function useScene({ room: size }: Room, hasControls: boolean): Drawn {
   const first = useMemo(draw, [view, mirror, narrow, readerFocus, size]);
   const [later, setLater] = useState<{ readonly after: Drawn; readonly drawn: Drawn }>();
   const shown = later?.after === first ? later.drawn : first;
+  useEffect(() => {
+    const hues = seenHues(session);
+    if (hues === undefined || !mirror.ready) return;
+    // Only the map says which it has shown.
+    const now = shown.scene.hues ?? (mirror.isCrowded ? hues : new Apps(mirror, undefined, { hues }).hues.seen);
+    keepHues(session, shown.position.run, now);
+  }, [session, mirror, shown]);
   const isLarge = shown.scene.boxes.length > MANY_BOXES;
   const isOfRequests = focus.step?.isOfRequests === true && playback.getState().rate > 0;
   const paceForSize = isLarge ? 'large' : 'usual';

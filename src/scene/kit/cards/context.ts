@@ -34,7 +34,7 @@ const AROUND_MACHINES = ['kubectl', 'workloads', 'services', 'users'];
 
 export function contextOf(state: ClusterState, focus: Focus): Context {
   const { selection, step, only, points = [], choices } = focus;
-  const apps = new Apps(state, undefined, focus.memory?.colours);
+  const apps = new Apps(state, undefined, focus.memory);
   const users = mainUsers(state.users);
   const selected = selection?.type === 'object' ? [selection.key] : [];
   const about = [

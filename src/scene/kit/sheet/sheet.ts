@@ -76,7 +76,7 @@ export class Sheet implements Size {
   }
 
   get apps(): Apps {
-    this.#apps ??= new Apps(this.state, this.focus.staging?.colourOf, this.focus.memory?.colours);
+    this.#apps ??= new Apps(this.state, this.focus.staging?.colourOf, this.focus.memory);
     return this.#apps;
   }
 

@@ -10,6 +10,7 @@ import { virtualTime } from '../../kit/api-time.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { roomAround } from '../../kit/staging.ts';
+import { isUncomposed } from '../parts.ts';
 import { hasService, type Row, rowWith } from './rows.ts';
 
 export interface Call {
@@ -47,6 +48,13 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
   const declared = knownOf(storeOf(state), workloads)
     .calls.filter(({ exists, isOperated }) => exists || !isOperated)
     .map((call) => ({ ...call, isLasting: true, isFailing: false, isOnlyDeclared: true }));
+  // No request may come as far as a call that cannot succeed.
+  const cutOff = new Set(
+    (isUncomposed(sheet.focus) ? (sheet.focus.cutOff ?? []) : []).map((call) => {
+      const [caller = '', service] = call.split('>');
+      return `${rowWith(sheet, own, caller)?.id} ${service}`;
+    }),
+  );
   const calls = new Map<string, Call>();
   for (const { from: key, service, isLasting, isFailing, isOnlyDeclared } of [...made, ...declared]) {
     const from = rowWith(sheet, own, key);
@@ -58,7 +66,11 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
       service,
       isLasting: same?.isLasting || isLasting,
       isOnlyDeclared: (same?.isOnlyDeclared ?? true) && isOnlyDeclared,
-      isFailing: same?.isFailing || isFailing || failed.some((one) => one.from === from.id && one.to === service),
+      isFailing:
+        same?.isFailing ||
+        isFailing ||
+        cutOff.has(id) ||
+        failed.some((one) => one.from === from.id && one.to === service),
     });
   }
   return [...calls.values()];

@@ -60,7 +60,7 @@ export function rowsOf({ state, apps, focus }: Sheet, shows: (key: string) => bo
       namespace: members[0].object.metadata.namespace ?? '',
       isSystem: !isPeoples(object),
       object,
-      colour: members[0].colour,
+      colour: apps.servingColourOf(members[0]),
       apps: members,
       pods: members.length === 1 ? members[0].pods : members.flatMap(({ pods }) => pods),
       services: services.filter(

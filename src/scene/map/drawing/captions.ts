@@ -16,8 +16,9 @@ import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { onPipe } from './pipes.ts';
-import { nameOf, nameShape } from './pod-names.ts';
+import { hasSign, onPipe } from './pipes.ts';
+import { nameOf, nameShape, withVersion } from './pod-names.ts';
+import { thinSignOf } from './row-controls.ts';
 import { areVersionsFirst, type MapDrawing, type MapSheet, noteText, noteWidth } from './shared.ts';
 
 const PITCH = LINE - 2;
@@ -50,6 +51,8 @@ export function addCaptions(
   { column, items, summary }: Cell,
   withKind: boolean,
 ): void {
+  const sign = thinSignOf(map, row);
+  if (sign?.instead && sign.column === column && hasSign(map, row, sign.bar)) return;
   const states = items.map(({ pods }) => stateOf(map, pods[0]));
   const isCramped = items.some(({ caption }, i) => {
     const state = states[i];
@@ -170,6 +173,12 @@ function missedLabelOf({ sheet, contents }: MapDrawing, row: PlacedRow): string[
   return found ? [TEXT.pod.hasLabel(found), found] : [];
 }
 
+/** Whether a pod further left has room for the row's name, and nothing else to say there. */
+const isNamedBefore = (map: MapDrawing, row: PlacedRow, { area }: Item): boolean =>
+  (map.cells.get(row.id) ?? []).some(
+    ({ items: [first] }) => first?.caption && !first.isCount && first.area.x < area.x && !stateOf(map, first.pods[0]),
+  );
+
 interface Wording {
   readonly state: Note | undefined;
   readonly withKind: boolean;
@@ -185,11 +194,22 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   } = item;
   const isBeside = room.x >= right(area);
   const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words, false, FINE) <= room.width;
-  const name = isCount ? undefined : nameOf(map, row, pod, room.width, withKind);
+  const bare = isCount ? undefined : nameOf(map, row, pod, room.width, withKind);
   const address = showsAddress(map, row, pod) && !isCount ? pod.pod.status?.podIP : undefined;
   const version = fitsOnTile(pod.tag, area.width) ? undefined : pod.tag;
   const labels = missedLabelOf(map, row);
-  const detail = [...labels, address && version && `${address} · ${version}`, address, version, name?.rest].find(fits);
+  // On a pipe, one line may be all that names a workload. It gives way only if a sign or another pod does that.
+  const isOnlyLine = row.isStrung && linesIn(room) === 1 && bare !== undefined;
+  const name = isOnlyLine ? withVersion(bare, version, room.width) : bare;
+  const tellsVersions = isOnlyLine && name === bare && sheet.apps.revisionOf(pod.pod) && isNamedBefore(map, row, item);
+  const details = isOnlyLine
+    ? [
+        ...(thinSignOf(map, row) ? labels : []),
+        map.contents.parts.has('addresses') ? address : undefined,
+        tellsVersions ? version : undefined,
+      ]
+    : [...labels, address && version && `${address} · ${version}`, address, version, name?.rest];
+  const detail = details.find(fits);
   const second = state ?? (detail === undefined ? undefined : { words: detail, colour: pod.isFailing ? BAD : SOFT });
   const style = { size: SMALL, isBold: true };
   const isTooLong = state !== undefined && widthOf(state.short ?? state.words, true) > room.width;

@@ -18,7 +18,7 @@ import { CARD } from '../layout/rules.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { hasTabs, thinSignOf } from './row-controls.ts';
+import { hasTabs, isBroken, thinSignOf } from './row-controls.ts';
 import { FAILING_PIPE, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
@@ -52,10 +52,11 @@ function belowTab(map: MapDrawing, row: PlacedRow, { isThin, y }: PlacedBar): Po
 }
 
 /** Among many rows, a pipe appears for the selection, for what that calls, and while the sentence is about it. */
-export function isDrawn({ sheet, contents, layout }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
+export function isDrawn(map: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
+  const { sheet, contents, layout } = map;
   if (!bar.isThin || layout.rows.length <= MOST_ROOMY || contents.roles.concerns(bar.key)) return true;
   if (row.isSelected || contents.way?.services.includes(bar.key)) return true;
-  if (isSelected(sheet, bar.key) || contents.failures.has(bar.key)) return true;
+  if (isSelected(sheet, bar.key) || contents.failures.has(bar.key) || isBroken(map, row, bar)) return true;
   return contents.calls.some(
     ({ from, service }) => service === bar.key && layout.rows.find(({ id }) => id === from.id)?.isSelected,
   );
@@ -157,7 +158,8 @@ function addDrop(map: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, be
   const width = clamp(item.area.height / (2.6 + row.bars.length), 4, pipeWidth(bar));
   const x = dropX(row, bar, item);
   const isFailing = item.pods.some((pod) => pod.isFailing || (pod.tone === BAD && isOff(sheet.state, pod.node)));
-  const hue = isFailing ? BAD : hueIn(row, row.colour);
+  // In free play, it has the hue of its pod's version.
+  const hue = isFailing ? BAD : hueIn(row, sheet.focus.memory?.hues ? item.pods[0].tile.colour : row.colour);
   const wall = blockingWallOf(map, item);
   const hasArrow = item.area.y - bar.y > px(26) && row.bars.length === 1 && wall === undefined;
   const tip = point(x, item.area.y - px(1));
@@ -189,7 +191,11 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): SignRoom {
   const [first, second] = layout.columns;
   const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
   if (first === undefined) return { room: strip, x: centre(strip).x };
-  const free = bar.isThin ? thinSignOf(map, row)?.column : undefined;
+  const { column: free, instead } = (bar.isThin && thinSignOf(map, row)) || {};
+  if (instead && free) {
+    const x = right(instead.area) + px(SPACE[1]);
+    return { room: rect(x, strip.y, right(free.area) - px(1) - x, 30), x };
+  }
   if (free) {
     const room = rect(free.area.x + GAP, row.isStrung ? strip.y : row.cells.y, free.area.width - 2 * GAP, 30);
     const isEntered = row.isStrung && map.contents.way?.services[0] === bar.key;
@@ -244,7 +250,8 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
       ]
     : [];
   const forms: SignForm[] = [
-    ...ofSelector,
+    // On a row of one line, nothing else may say its name.
+    ...(row.isStrung ? ofSelector.slice(0, 1) : ofSelector),
     ['Service ', name, detail],
     trouble ? ['', name, trouble] : ['Service ', name],
     ['', name],

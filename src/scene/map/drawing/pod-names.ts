@@ -54,6 +54,12 @@ export function nameOf(
   );
 }
 
+/** With the version after it, if that fits. */
+export function withVersion(name: PodName, version: string | undefined, width: number): PodName {
+  const longer = { ...name, after: version };
+  return version !== undefined && widthOfName(longer) <= width ? longer : name;
+}
+
 function formsOf({ sheet, contents }: MapDrawing, row: PlacedRow, pod: ShownPod, withKind: boolean): PodName[] {
   const [, workload] = titleOf(row);
   if (row.isThin && row.type !== 'bare-pods') return [{ own: workload }];

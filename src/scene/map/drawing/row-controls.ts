@@ -1,16 +1,17 @@
 /** What can be pressed at the start of a row: a Service's tab, a namespace's fold, and the buttons that scale. */
 
 import { BAD, BRAND, CANVAS, deepOf, INK, inkOf, SOFT } from '../../kit/colours.ts';
-import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
+import { centre, columns, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { RADIUS } from '../../kit/scales.ts';
 import { around, box, icon } from '../../kit/sheet/marks.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
 import { px } from '../../kit/sheet/units.ts';
 import { isRecorded, roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import { serviceLabel } from '../contents/bars.ts';
+import { mismatchOf, serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf } from '../contents/pod-looks.ts';
+import type { Item } from '../layout/cells.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import { TARGET } from '../measures.ts';
@@ -22,13 +23,48 @@ const TAB = TARGET + 3;
 
 const LEAST_FOR_SIGN = { lesson: 190, strung: 150 };
 
+interface ThinSign {
+  readonly bar: PlacedBar;
+  readonly column: PlacedColumn;
+  /** The pod whose name it replaces. */
+  readonly instead?: Item;
+}
+
+/** In a row of one line: requests fail at this Service, or its selector misses the row's pods. */
+export const isBroken = ({ sheet, contents }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean =>
+  row.isStrung &&
+  contents.parts.has('causes') &&
+  (contents.failures.has(bar.key) || mismatchOf(sheet.state, bar, row) !== undefined);
+
+/** In less room, too little would be left of a Service's name. */
+const LEAST_FOR_NAME = 56;
+
+/** A broken Service gets a free node, or else the room beside a pod that has nothing to report. */
+function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
+  const bar = row.bars.find((one) => one.isThin && isBroken(map, row, one));
+  if (bar === undefined) return undefined;
+  const taken = (map.cells.get(row.id) ?? []).filter(({ items }) => items.length > 0);
+  const roomIn = (column: PlacedColumn): ThinSign & { readonly width: number } => {
+    const { items = [] } = taken.find((cell) => cell.column === column) ?? {};
+    const instead = items.at(-1);
+    if (instead === undefined) return { bar, column, width: column.area.width };
+    const isQuiet = items.every(({ pods }) => pods.every((pod) => !pod.word && !pod.wait && !pod.eviction));
+    const isOneLine = items.every(({ area }) => area.y === instead.area.y);
+    return { bar, column, instead, width: isQuiet && isOneLine ? right(column.area) - right(instead.area) : 0 };
+  };
+  const [widest] = map.layout.columns.map(roomIn).sort((one, other) => Math.round(other.width - one.width));
+  return taken.length > 0 && widest && widest.width >= LEAST_FOR_NAME ? widest : undefined;
+}
+
 /**
  * A Service that has no line of its own puts its sign on a node that has none of the row's pods. Among many rows, or of
- * several Services, only that of the users does.
+ * several Services, only that of the users does, unless one is broken.
  */
-export function thinSignOf(map: MapDrawing, row: PlacedRow): { bar: PlacedBar; column: PlacedColumn } | undefined {
+export function thinSignOf(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
   const { sheet, contents, layout, cells } = map;
   if (!row.isStrung && !(layout.side === 'none' && roomAround(sheet.focus).isShared)) return undefined;
+  const ofBroken = signOfBroken(map, row);
+  if (ofBroken) return ofBroken;
   const entered = row.isStrung ? row.bars.find(({ key }) => contents.way?.services[0] === key) : undefined;
   const bar = entered ?? (layout.rows.length <= MOST_ROOMY && row.bars.length === 1 ? row.bars[0] : undefined);
   const taken = (cells.get(row.id) ?? []).filter(({ items }) => items.length > 0).map(({ column }) => column);

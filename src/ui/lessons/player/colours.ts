@@ -19,7 +19,7 @@ export function keepColours(session: Session): void {
   const { mirror, view } = session;
   const store = colourStore(session);
   const kept = store.getState().colours;
-  const { colours } = new Apps(view.getState().narrow?.(mirror) ?? mirror, undefined, kept);
+  const { colours } = new Apps(view.getState().narrow?.(mirror) ?? mirror, undefined, { colours: kept });
   if (Object.entries(colours).some(([name, colour]) => kept?.[name] !== colour))
     store.setState({ colours: { ...kept, ...colours } });
 }

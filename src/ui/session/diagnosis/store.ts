@@ -91,6 +91,12 @@ export function chainToCause({ findings: [first] }: Diagnosis): string[] {
   });
 }
 
+/** As `CALLER>SERVICE`. */
+export const callsCutOff = ({ findings }: Diagnosis): string[] =>
+  findings.flatMap(({ symptoms }) =>
+    symptoms.flatMap(({ of, fact }) => (fact.say === 'app-cut-off' && of.includes('>') ? of : [])),
+  );
+
 /** The repair of the worst finding of each object that suffers, by its key, as far as one has worked in a copy. */
 export function repairsIn({ findings, repairs: tested }: DiagnosisState): Record<string, Repair> {
   const repairs: Record<string, Repair> = {};

@@ -2,9 +2,10 @@
 
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/state/cluster-state.ts';
-import { Apps, type KeptColours } from '../../../scene/kit/apps.ts';
+import { Apps } from '../../../scene/kit/apps.ts';
 import { BRAND } from '../../../scene/kit/colours.ts';
 import { componentName } from '../../../scene/kit/components.ts';
+import type { Memory } from '../../../scene/kit/focus.ts';
 import type { Colour } from '../../../scene/kit/scene.ts';
 import { asWord } from '../../../words/writing.ts';
 
@@ -33,16 +34,17 @@ export function actorName(component: string): Name {
   return { pattern: whole(source, 'i'), colour: BRAND };
 }
 
-/** The names of these objects, or without any those of all apps that keep running. */
-export function appNames(state: ClusterState, keys?: readonly string[], kept?: KeptColours): Name[] {
-  const apps = new Apps(state, undefined, kept);
+/** The names of these objects, or without any those of all apps that keep running. Only a map gives each version a hue. */
+export function appNames(state: ClusterState, keys?: readonly string[], memory?: Memory, isOnMap = false): Name[] {
+  const apps = new Apps(state, undefined, memory);
   // A Job is often named with an everyday word, such as "report".
   const named = keys ?? apps.all.filter(({ object }) => !object.kind.endsWith('Job')).map(({ key }) => key);
   const colours = new Map<string, Colour>();
   for (const key of named) {
     const app = apps.of(key);
     if (app === undefined || app.isSystem) continue;
-    colours.set(splitKey(key).name, app.colour).set(app.object.metadata.name, app.colour);
+    const colour = isOnMap ? apps.servingColourOf(app) : app.colour;
+    colours.set(splitKey(key).name, colour).set(app.object.metadata.name, colour);
   }
   return [...colours].map(([name, colour]) => ({ pattern: whole(literal(name)), colour }));
 }

@@ -132,7 +132,7 @@ async function ask(stop: PlayedStop, question: Question, place = 0): Promise<Out
     const account = { steps: look.beats.filter(({ from }) => from <= now), lines: lines.filter(({ at }) => at <= now) };
     isKept &&= pictureWatch.canShow(scene, state, account);
     scenes.push(scene);
-    const apps = new Apps(state, undefined, first.colours);
+    const apps = new Apps(state, undefined, memory);
     for (const [key, colour] of colours) if (state.object(key)) expect(apps.of(key)?.colour, key).toBe(colour);
     if (question !== 'deleteSet') continue;
     const services = answered(map, watched, { staging: onWall(), memory }, DETOUR_ROOM).boxes.filter(({ id }) =>
