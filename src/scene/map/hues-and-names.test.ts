@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import { answered } from '../../headless/scene.ts';
@@ -18,7 +20,7 @@ import { mapAt } from './index.ts';
 const DESK = { width: 1440, height: 748 };
 /** A phone above its details, and a desk between the editor, the details and the terminal. */
 const TIGHT = [
-  { width: 388, height: 316 },
+  { width: 388, height: 360 },
   { width: 660, height: 546 },
 ];
 

@@ -14,7 +14,7 @@ import { countOf } from '../contents/pod-looks.ts';
 import type { Item } from '../layout/cells.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
-import { TARGET } from '../measures.ts';
+import { TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
 import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
@@ -36,8 +36,9 @@ export const isBroken = ({ sheet, contents }: MapDrawing, row: PlacedRow, bar: P
   contents.parts.has('causes') &&
   (contents.failures.has(bar.key) || mismatchOf(sheet.state, bar, row) !== undefined);
 
-/** In less room, too little would be left of a Service's name. */
-const LEAST_FOR_NAME = 56;
+/** In less room, too little would be left of a name that is cut. */
+const LEAST_FOR_CUT = 110;
+const AROUND_NAME = px(21);
 
 /** A broken Service gets a free node, or else the room beside a pod that has nothing to report. */
 function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
@@ -53,7 +54,8 @@ function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
     return { bar, column, instead, width: isQuiet && isOneLine ? right(column.area) - right(instead.area) : 0 };
   };
   const [widest] = map.layout.columns.map(roomIn).sort((one, other) => Math.round(other.width - one.width));
-  return taken.length > 0 && widest && widest.width >= LEAST_FOR_NAME ? widest : undefined;
+  const least = Math.min(LEAST_FOR_CUT, widthOf(bar.service.metadata.name, true) + AROUND_NAME);
+  return taken.length > 0 && widest && widest.width >= least ? widest : undefined;
 }
 
 /**
