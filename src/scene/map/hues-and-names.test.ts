@@ -88,16 +88,25 @@ it('a call that cannot succeed is red, although no request comes as far', () => 
   const scene = look(watched, DESK, { cutOff });
   expect(scene.boxes.some(({ id }) => id.startsWith('call/Deployment/default/bike-api'))).toBe(true);
   expect(callsThatLookHealthy(scene, cutOff)).toEqual([]);
+  expect(hueOf(scene.boxes.find(({ id }) => id === 'pipe/Service/default/bike-db'))).toBeUndefined();
+  for (const size of TIGHT) {
+    const tight = look(watched, size, { cutOff });
+    expect(textOf(tight.boxes.filter(({ id }) => id === 'Service/default/bike-db'))).toContain('bike-db');
+    expect(falseClaims(tight, watched)).toEqual([]);
+  }
 });
 
-it.each(TIGHT)('in $width × $height px, a workload keeps its name after a rollout, and so does its broken Service', (size) => {
-  const watched = after('kubectl delete deployment,service shop', RELEASE);
-  const before = look(watched, size);
-  const wordsOf = ({ boxes }: Scene, start: string): string => textOf(boxes.filter(({ id }) => id.startsWith(start)));
-  expect(wordsOf(before, 'word/Pod/default/bike-api')).toContain('bike-api');
-  watched.cluster.run(TYPO);
-  watched.cluster.advance(5_000);
-  const scene = look(watched, size, { memory: { homes: before.homes } });
-  expect(wordsOf(scene, 'Service/default/bike-api')).toContain('bike-api');
-  expect([...namelessRows(scene, watched), ...falseClaims(scene, watched)]).toEqual([]);
-});
+it.each(TIGHT)(
+  'in $width × $height px, a workload keeps its name after a rollout, and so does its broken Service',
+  (size) => {
+    const watched = after('kubectl delete deployment,service shop', RELEASE);
+    const before = look(watched, size);
+    const wordsOf = ({ boxes }: Scene, start: string): string => textOf(boxes.filter(({ id }) => id.startsWith(start)));
+    expect(wordsOf(before, 'word/Pod/default/bike-api')).toContain('bike-api');
+    watched.cluster.run(TYPO);
+    watched.cluster.advance(5_000);
+    const scene = look(watched, size, { memory: { homes: before.homes } });
+    expect(wordsOf(scene, 'Service/default/bike-api')).toContain('bike-api');
+    expect([...namelessRows(scene, watched), ...falseClaims(scene, watched)]).toEqual([]);
+  },
+);

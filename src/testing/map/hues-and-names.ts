@@ -32,7 +32,9 @@ export class HueWatch {
       const ofDrop = hueOf(boxes.find((box) => box.id === `drop/${id}`)) ?? hue;
       if (ofDrop !== hue) flaws.push(`${id} is ${hue}, and its drop is ${ofDrop}.`);
     }
-    const others = ['Job', 'CronJob', 'Pod'].flatMap((kind) => state.keysOfKind(kind)).filter((key) => !isSystemKey(key));
+    const others = ['Job', 'CronJob', 'Pod']
+      .flatMap((kind) => state.keysOfKind(kind))
+      .filter((key) => !isSystemKey(key));
     const owners = new Set(others.flatMap((key) => keyIn(topOwnerOf(state, state.object(key)!))));
     for (const kind of ['Deployment', 'StatefulSet', 'DaemonSet'])
       for (const key of state.keysOfKind(kind)) if (!isSystemKey(key)) owners.add(key);
@@ -56,7 +58,9 @@ export const callsThatLookHealthy = ({ boxes }: Scene, cutOff: readonly string[]
 export function namelessRows({ boxes }: Scene, { state }: Watched): string[] {
   return boxes.flatMap((ground) => {
     if (!/^ground\/(Deployment|StatefulSet|DaemonSet)\//.test(ground.id)) return [];
-    const inRow = boxes.filter(({ y, height }) => y + height / 2 >= ground.y && y + height / 2 <= ground.y + ground.height);
+    const inRow = boxes.filter(
+      ({ y, height }) => y + height / 2 >= ground.y && y + height / 2 <= ground.y + ground.height,
+    );
     const captions = inRow.filter(({ id }) => id.startsWith('word/Pod/') && state.object(id.slice('word/'.length)));
     const words = captions.map((one) => textOf([one])).filter(Boolean);
     const saysOnlyDetails = words.length > 0 && words.every((one) => /^(\d+\.\d+|rev \d+|.*\w=\S+)$/.test(one));

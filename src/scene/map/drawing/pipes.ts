@@ -18,7 +18,7 @@ import { CARD } from '../layout/rules.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { hasTabs, isBroken, thinSignOf } from './row-controls.ts';
+import { hasTabs, isBroken, isCalledInVain, thinSignOf } from './row-controls.ts';
 import { FAILING_PIPE, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { blockingWallOf } from './walls.ts';
@@ -125,7 +125,10 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
         fill: mix(BAD_SURFACE, 55, 'transparent'),
       });
     });
-  const leadsNowhere = contents.parts.has('causes') && bar.ready.size === 0 && contents.failures.has(bar.key);
+  const leadsNowhere =
+    contents.parts.has('causes') &&
+    bar.ready.size === 0 &&
+    (contents.failures.has(bar.key) || isCalledInVain(map, bar));
   const body = hasRules(bar.service)
     ? box(area, { radius: width / 2, fill: leadsNowhere ? FAILING_PIPE : pipeOf(hue), isSmooth: true })
     : line(level, { stroke: pipeOf(hue), strokeWidth: width / 2, isDashed: true });

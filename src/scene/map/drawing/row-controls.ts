@@ -15,6 +15,7 @@ import type { Item } from '../layout/cells.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import { TARGET, widthOf } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
 import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
@@ -30,11 +31,21 @@ interface ThinSign {
   readonly instead?: Item;
 }
 
-/** In a row of one line: requests fail at this Service, or its selector misses the row's pods. */
-export const isBroken = ({ sheet, contents }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean =>
-  row.isStrung &&
-  contents.parts.has('causes') &&
-  (contents.failures.has(bar.key) || mismatchOf(sheet.state, bar, row) !== undefined);
+/** It has no ready endpoint, and a call to it fails or would fail. */
+export const isCalledInVain = ({ sheet, contents }: MapDrawing, { key, ready }: PlacedBar): boolean =>
+  isUncomposed(sheet.focus) &&
+  ready.size === 0 &&
+  contents.calls.some(({ service, isFailing }) => isFailing && service === key);
+
+/** In a row of one line: requests or calls fail at this Service, or its selector misses the row's pods. */
+export function isBroken(map: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
+  const { sheet, contents } = map;
+  return (
+    row.isStrung &&
+    contents.parts.has('causes') &&
+    (contents.failures.has(bar.key) || isCalledInVain(map, bar) || mismatchOf(sheet.state, bar, row) !== undefined)
+  );
+}
 
 /** In less room, too little would be left of a name that is cut. */
 const LEAST_FOR_CUT = 110;
@@ -55,7 +66,7 @@ function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
   };
   const [widest] = map.layout.columns.map(roomIn).sort((one, other) => Math.round(other.width - one.width));
   const least = Math.min(LEAST_FOR_CUT, widthOf(bar.service.metadata.name, true) + AROUND_NAME);
-  return taken.length > 0 && widest && widest.width >= least ? widest : undefined;
+  return row.type !== 'service' && widest && widest.width >= least ? widest : undefined;
 }
 
 /**
