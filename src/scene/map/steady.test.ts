@@ -152,7 +152,8 @@ it.each(visits.map((visit, i) => [i, visit] as const))(
     const [first] = watched.cluster.list('Deployment', 'default');
     if (first) watched.cluster.run(`kubectl delete deployment ${first.metadata.name} --wait=false`);
     watched.cluster.advance(40_000);
-    expectSteady('a workload has gone');
+    const last = look(watched, STAGES[0], { memory: { hues } });
+    expect(hueWatch.flawsOf(last, watched), 'after a workload has gone').toEqual([]);
   },
 );
 
