@@ -56,9 +56,9 @@ function agentsOn(map: MapDrawing, { node, area }: PlacedColumn, introduced?: st
     const address = `${id}@${node}`;
     const hasSwitch = id !== 'cni' && sheet.isAskedFor(`switch/${address}`);
     const isSelected = selection?.type === 'component' && selection.address === address;
-    const isSubject =
-      hasSwitch || isSelected || id === introduced || ['acting', 'down'].includes(agentMode(map, id, node));
-    return { id, name: agentName(id), isSubject, hasSwitch };
+    const isUrgent = ['acting', 'down'].includes(agentMode(map, id, node));
+    const isSubject = hasSwitch || isSelected || id === introduced || isUrgent;
+    return { id, name: agentName(id), isSubject, isUrgent, hasSwitch };
   });
   return agentRow(agents, layout.agents, area);
 }

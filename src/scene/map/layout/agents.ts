@@ -27,6 +27,8 @@ export interface Agent {
   readonly name: string;
   /** It acts, is down, is selected or has a switch, so its name is the last to go. */
   readonly isSubject: boolean;
+  /** It acts or is down, so its name comes before that of another subject. */
+  readonly isUrgent: boolean;
   readonly hasSwitch: boolean;
 }
 
@@ -165,10 +167,17 @@ function stacked(agent: Agent, whole: Rect, form: Form): PlacedAgent {
 function withCaptions(row: readonly PlacedAgent[], node: Rect): PlacedAgent[] {
   const end = right(node) - px(SPACE[1]);
   let start = node.x + px(SPACE[1]);
-  return row.map((one) => {
+  const roomFor = (agents: readonly PlacedAgent[]): number =>
+    sum(agents.map(({ name }) => nameWidth(name) + SPACING.least));
+  const subjects = row.filter(({ isSubject }) => isSubject);
+  const named: PlacedAgent[] = [];
+  for (const one of subjects.toSorted((a, b) => Number(b.isUrgent) - Number(a.isUrgent)))
+    if (start + roomFor(named) + nameWidth(one.name) <= end) named.push(one);
+  return row.map((one, i) => {
+    if (!named.includes(one)) return one;
     const half = nameWidth(one.name) / 2;
-    if (!one.isSubject || start + 2 * half > end) return one;
-    const x = clamp(centre(one.area).x, start + half, end - half);
+    const later = roomFor(row.slice(i + 1).filter((other) => named.includes(other)));
+    const x = clamp(centre(one.area).x, start + half, end - later - half);
     start = x + half + SPACING.least;
     return { ...one, caption: point(x, bottom(one.area) + px(10)) };
   });
