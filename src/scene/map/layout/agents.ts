@@ -164,11 +164,17 @@ function stacked(agent: Agent, whole: Rect, form: Form): PlacedAgent {
   };
 }
 
-function withCaptions(row: readonly PlacedAgent[], node: Rect): PlacedAgent[] {
+/** Where two names would not fit side by side, kube-proxy's is shortened. */
+const shortened = (agent: PlacedAgent): PlacedAgent =>
+  agent.id === 'kube-proxy' ? { ...agent, name: 'proxy' } : agent;
+
+function withCaptions(whole: readonly PlacedAgent[], node: Rect): PlacedAgent[] {
   const end = right(node) - px(SPACE[1]);
   let start = node.x + px(SPACE[1]);
   const roomFor = (agents: readonly PlacedAgent[]): number =>
     sum(agents.map(({ name }) => nameWidth(name) + SPACING.least));
+  const isTight = start + roomFor(whole.filter(({ isUrgent }) => isUrgent)) - SPACING.least > end;
+  const row = isTight ? whole.map(shortened) : whole;
   const subjects = row.filter(({ isSubject }) => isSubject);
   const named: PlacedAgent[] = [];
   for (const one of subjects.toSorted((a, b) => Number(b.isUrgent) - Number(a.isUrgent)))
