@@ -300,6 +300,21 @@ describe('parts that are loaded when they are missed', () => {
     expect(reply.answer?.clauses.map(({ fact }) => fact.say)).toContain('pods-added');
   });
 
+  it('mark the line of a finding', { tags: 'long' }, async () => {
+    const page = new Page('lazily');
+    const text =
+      '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: "nginx:1.161"}]}}';
+    page.input({ act: 'apply', text, path: 'a.yaml' });
+    await page.wait(100);
+    page.send({ type: 'advance', ms: 30_000 });
+    await page.wait(1_000);
+    const { findings } = await page.answer({ ask: 'diagnosis' });
+    const lines = await page.answer({ ask: 'findingLines', findings, repairs: {}, open: [], drafts: {} });
+    for (const name of page.downloads) needed.add(name);
+    expect(page.downloads).toContain('finding-lines');
+    expect(lines).toMatchObject([{ path: 'a.yaml', line: 1, note: 'notPulled' }]);
+  });
+
   it('have all been missed in those runs', { tags: 'long' }, () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });
