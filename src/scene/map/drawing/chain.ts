@@ -102,14 +102,15 @@ function addNumbers({ sheet, drawn }: MapDrawing, chain: Chain): void {
     const places = clearOfText(sheet, taken, wanted ?? [spot], NUMBER_RADIUS);
     taken.push(...places.map((at) => around(at, NUMBER_RADIUS)));
     for (const [i, { link }] of shown.entries()) {
-      const at = places[i] as Point;
+      const place = places[i] as Point;
+      const at = point(place.x, Math.max(place.y, NUMBER_RADIUS));
       if (isObject && (at.x < NUMBER_RADIUS || !isClear(at, 2 * NUMBER_RADIUS))) continue;
       // The lines of a table are closer together than their numbers can be.
       if (isObject && numbers.some((one) => overlaps(one, around(at, 2 * NUMBER_RADIUS)))) continue;
       numbers.push(around(at, 2 * NUMBER_RADIUS));
       sheet.add(`number/${link.number}/${id}`, numberBadge(at, link.number, chain.current === link.place), {
         ...controlOf(chain, link),
-        area: around(at, isClear(at, TARGET) ? TARGET : 2 * NUMBER_RADIUS),
+        area: around(at, at.y >= TARGET / 2 && isClear(at, TARGET) ? TARGET : 2 * NUMBER_RADIUS),
         isPinned: boxAt(id)?.isPinned,
       });
     }
