@@ -95,5 +95,6 @@ it.each(cases)('is not content while the map shows a Service that leads nowhere:
     const { boxes } = answered(mapAt('map'), watched, look, { width: 1440, height: 750 });
     expect(textOf(boxes)).not.toMatch(/no\sendpoints|REJECT/);
   }
-  expect([...seen].join()).toMatch(/has no ready endpoints.*still rejects/);
+  // A second workload that is still starting is named before the missing endpoints.
+  expect([...seen].join()).toMatch(/(has no ready endpoints|a-one is short.* is short of ready pods).*still rejects/);
 });
