@@ -99,27 +99,27 @@ for (const view of ['machines', 'idea/cluster'])
     await expect(drawing.locator('path')).toHaveCount(0);
   });
 
-test("a student's phone shows the node whose plug the teacher pulls", { tag: '@long' }, async ({
-  page: wall,
-  context,
-  own,
-}, info) => {
-  await wall.goto(`${own.url}index.html?seed=1&shop&view=architecture`);
-  await button(wall, pattern`^${say('commands.present')}`).click();
-  await expect(button(wall, say('app/presenter.moreTools'))).toBeVisible();
-  await wall.keyboard.press('c');
-  await button(wall, say('teach/room.start')).click();
-  await expect(wall.getByText(say('teach/room.following', { count: 0 }))).toBeVisible();
-  await button(wall, pattern`^${say('teach/room.close')}$`).click();
-  const student = await context.newPage();
-  await student.setViewportSize({ width: 390, height: 844 });
-  await student.goto(`${own.url}classroom`);
-  const plate = student.locator('[data-part="node/kind-worker3"]');
-  await expect(plate).toBeAttached();
+test(
+  "a student's phone shows the node whose plug the teacher pulls",
+  { tag: '@long' },
+  async ({ page: wall, context, own }, info) => {
+    await wall.goto(`${own.url}index.html?seed=1&shop&view=architecture`);
+    await button(wall, pattern`^${say('commands.present')}`).click();
+    await expect(button(wall, say('app/presenter.moreTools'))).toBeVisible();
+    await wall.keyboard.press('c');
+    await button(wall, say('teach/room.start')).click();
+    await expect(wall.getByText(say('teach/room.following', { count: 0 }))).toBeVisible();
+    await button(wall, pattern`^${say('teach/room.close')}$`).click();
+    const student = await context.newPage();
+    await student.setViewportSize({ width: 390, height: 844 });
+    await student.goto(`${own.url}classroom`);
+    const plate = student.locator('[data-part="node/kind-worker3"]');
+    await expect(plate).toBeAttached();
 
-  await wall.keyboard.press('Escape');
-  await button(lowerBar(wall), like('free-play.suggest.powerOff')).click();
-  await expect(plate).toHaveAccessibleName(pattern`${say('scene.node.noPower')}`);
-  await expect(plate).toBeInViewport({ ratio: 0.99 });
-  await student.screenshot({ path: info.outputPath('student.png') });
-});
+    await wall.keyboard.press('Escape');
+    await button(lowerBar(wall), like('free-play.suggest.powerOff')).click();
+    await expect(plate).toHaveAccessibleName(pattern`${say('scene.node.noPower')}`);
+    await expect(plate).toBeInViewport({ ratio: 0.99 });
+    await student.screenshot({ path: info.outputPath('student.png') });
+  },
+);

@@ -308,7 +308,7 @@ describe('parts that are loaded when they are missed', () => {
     await page.wait(100);
     page.send({ type: 'advance', ms: 30_000 });
     await page.wait(1_000);
-    const { findings } = await page.answer({ ask: 'diagnosis' });
+    const findings = (await page.answer({ ask: 'diagnosis' }))?.findings ?? [];
     const lines = await page.answer({ ask: 'findingLines', findings, repairs: {}, open: [], drafts: {} });
     for (const name of page.downloads) needed.add(name);
     expect(page.downloads).toContain('finding-lines');
