@@ -37,6 +37,8 @@ test('a lesson has the dock: it is resized, split, maximised and closed by keybo
   const editor = page.getByRole('textbox', { name: say('tasks.file.editor', { name: 'config.yaml' }) });
   await editor.press('ControlOrMeta+End');
   await page.keyboard.insertText('# mine');
+  // This remark takes some of the dock's height.
+  await expect(page.getByText(say('coach.unapplied', { file: 'config.yaml' }).replaceAll('`', ''))).toBeVisible();
 
   const { height } = (await dock.boundingBox())!;
   await page.getByRole('separator', { name: say('dock.height') }).press('ArrowUp');
