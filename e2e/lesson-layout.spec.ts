@@ -38,7 +38,8 @@ test('a lesson has the dock: it is resized, split, maximised and closed by keybo
   await editor.press('ControlOrMeta+End');
   await page.keyboard.insertText('# mine');
   // This remark takes some of the dock's height.
-  await expect(page.getByText(say('coach.unapplied', { file: 'config.yaml' }).replaceAll('`', ''))).toBeVisible();
+  const remark = say('coach.unapplied', { file: 'config.yaml' }).replaceAll('`', '');
+  await expect(page.getByText(remark, { exact: true })).toBeVisible();
 
   const { height } = (await dock.boundingBox())!;
   await page.getByRole('separator', { name: say('dock.height') }).press('ArrowUp');
