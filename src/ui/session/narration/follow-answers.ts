@@ -1,12 +1,8 @@
 /** Asks the engine for the answer to each action, and puts it into words. This is loaded with the first action. */
-import type { Answer, Clause } from '../../../model/protocol/answer.ts';
-import type { AnswerLine } from '../../../scene/health/what-is-said.ts';
-import { type ClauseWords, clauseWordsIn, fitting, rankOf } from '../../../words/answers.ts';
-import { NO_TRANSLATION, PAGE_TRANSLATION, type Translation } from '../../../words/catalogue.ts';
-import { findingWordsIn } from '../../../words/findings.ts';
-import { say } from '../../../words/index.ts';
+import type { Answer } from '../../../model/protocol/answer.ts';
 import type { Session } from '../session.ts';
 import { answerStore } from './answer.ts';
+import { linesOf } from './answer-lines.ts';
 
 /** A command that only reads is known to by then, so the answer before it does not blink. */
 const KEPT_MS = 300;
@@ -14,12 +10,6 @@ const KEPT_MS = 300;
 const KEPT_SLICES = 12;
 /** While a command runs, it may get input that leaves no mark, as from an editor. */
 const OPEN_MS = 1_000;
-
-const wordsIn = (translation: Translation): ClauseWords =>
-  clauseWordsIn(translation, findingWordsIn(translation, say).sentence);
-
-const WORDS = wordsIn(PAGE_TRANSLATION);
-const ENGLISH = PAGE_TRANSLATION === NO_TRANSLATION ? WORDS : wordsIn(NO_TRANSLATION);
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -67,19 +57,4 @@ export function followAnswers(session: Session): () => void {
     for (const stop of stops) stop();
     show(undefined);
   };
-}
-
-export const linesOf = ({ clauses }: Answer): AnswerLine[] =>
-  [...fitting(clauses, ENGLISH).values()].map((clause) => ({
-    text: WORDS(clause),
-    at: clause.at,
-    objects: clause.objects,
-    isDecisive: clause.weight === 'decisive' || clause.weight === 'refusal',
-    rank: rankOf(clause),
-    lost: lostIn(clause.fact),
-  }));
-
-function lostIn(fact: Clause['fact']): string | undefined {
-  if (fact.say === 'api-down') return fact.because === 'etcd' || fact.because === 'quorum' ? 'etcd' : 'apiserver';
-  return fact.say === 'control-missing' ? fact.who : undefined;
 }

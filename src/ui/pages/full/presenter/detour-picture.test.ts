@@ -28,7 +28,7 @@ import { loadView } from '../../../../scene/views.ts';
 import { textOf } from '../../../../testing/scenes/flaws.ts';
 import { onWall } from '../../../lessons/guide/on-wall.ts';
 import { PLAIN_CLUSTER } from '../../../lessons/player/stop-view.ts';
-import { linesOf } from '../../../session/narration/follow-answers.ts';
+import { linesOf } from '../../../session/narration/answer-lines.ts';
 import { DETOUR_ROOM } from './detour-picture.ts';
 
 interface PlayedStop {

@@ -11,7 +11,7 @@ import { openEngine } from '../../../../worker/open.ts';
 import { isAtEnd, lessonStore } from '../../../lessons/player/store.ts';
 import { attemptAll } from '../../../session/cluster.ts';
 import { createSession } from '../../../session/create-session.ts';
-import { linesOf } from '../../../session/narration/follow-answers.ts';
+import { linesOf } from '../../../session/narration/answer-lines.ts';
 import { Director, sentenceOfDemo } from './director.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
