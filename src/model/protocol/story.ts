@@ -1,6 +1,7 @@
 import type { BeatFact, Counted } from '../../words/beat-facts.ts';
 import type { Address } from '../machines/address.ts';
 import type { MessageView } from '../state/frame.ts';
+import type { WaitReason } from './wait.ts';
 
 /**
  * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every
@@ -36,6 +37,8 @@ export interface Beat {
   readonly messages: readonly MessageView[];
   /** Time before it in which there was nothing to tell, when that is worth saying: "47 seconds later". */
   readonly laterMs?: number;
+  /** The reason for that time, if it is known. */
+  readonly wait?: WaitReason;
   /** What became of the requests of that time, unless they failed for a reason that the step does not tell of. */
   readonly meanwhile?: Counted;
   /** The step is about users' requests, and the control plane has no part in it. */

@@ -24,6 +24,7 @@ import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import { namedIn, objectsOf } from './subjects.ts';
 import { blockedDrain } from './threads/evictions.ts';
 import { isAftermath, type Topic } from './topic.ts';
+import { waitBefore } from './wait-reason.ts';
 
 /** Time in which there was nothing to tell is worth a word from here on. */
 const LATER_MS = 10_000;
@@ -344,6 +345,7 @@ export class Teller {
       // What led to it long before is no part of what is seen.
       messages: messages.filter(({ dueAt }) => !isLater || dueAt > begins - LATER_MS).slice(0, MAX_MESSAGES),
       ...(isLater && { laterMs, meanwhile: this.requests.beside({ fact, objects, from, to }) }),
+      ...(isLater && waitBefore(happenings, from, this.scene, this.kernel)),
     });
   }
 

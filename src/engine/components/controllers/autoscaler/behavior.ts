@@ -1,5 +1,6 @@
 import type { Proposal, Scaling } from '../../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscalerSpec, HPAScalingRules } from '../../../../model/api/generated/types.ts';
+import { windowsOf } from './periods.ts';
 
 export type Series = readonly (readonly [at: number, replicas: number])[];
 
@@ -12,19 +13,8 @@ export interface Memory {
   readonly last: Scaling | null;
 }
 
-/** `--horizontal-pod-autoscaler-downscale-stabilization` */
-const DOWN_SECONDS = 300;
-
 export const within = (series: Series, seconds: number, now: number): Series =>
   series.filter(([at]) => at > now - seconds * 1000);
-
-/** How far back recommendations count, on the way up and on the way down. */
-export function windowsOf({ behavior }: HorizontalPodAutoscalerSpec): [up: number, down: number] {
-  return [
-    behavior?.scaleUp?.stabilizationWindowSeconds ?? 0,
-    behavior?.scaleDown?.stabilizationWindowSeconds ?? DOWN_SECONDS,
-  ];
-}
 
 /** From what the metrics propose to what is done. Source: pkg/controller/podautoscaler/horizontal.go (normalizeDesiredReplicas) */
 export function normalize(

@@ -6,7 +6,8 @@ import { defineTable, type Table } from '../../../kernel/table.ts';
 import { type Controller, DONE } from '../controller.ts';
 import { AUTOSCALER } from '../on-demand.ts';
 import type { Memory } from './behavior.ts';
-import { PERIOD_MS, proceed, type Round, reconcile } from './reconcile.ts';
+import { PERIOD_MS } from './periods.ts';
+import { proceed, type Round, reconcile } from './reconcile.ts';
 
 const newMemories = defineTable<Memory>('autoscaler/memories');
 const MAX_SHOWN = 100;

@@ -19,12 +19,11 @@ import { type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { customResourcesIn } from '../custom-informers.ts';
 import { asking, statusCall, stored } from '../object-calls.ts';
 import { errorOf } from '../pod-control.ts';
-import { type Memory, normalize, windowsOf, within } from './behavior.ts';
+import { type Memory, normalize, within } from './behavior.ts';
 import { NOT_SCALED_TO_ZERO, type Said, saidOf, withConditions } from './conditions.ts';
 import { read } from './metrics.ts';
+import { PERIOD_MS, windowsOf } from './periods.ts';
 
-/** `--horizontal-pod-autoscaler-sync-period` */
-export const PERIOD_MS = 15_000;
 /** The longest period that a policy may have. */
 const MAX_POLICY_SECONDS = 1800;
 
