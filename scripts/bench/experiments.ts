@@ -1,49 +1,52 @@
-// The rows `experiments-shop` and `experiments-boutique`: what the page finds out in copies of a cluster that has users.
+// The rows `experiments-shop` and `experiments-boutique`: what the worker finds out in copies of a cluster that has users.
 
-import { createCluster, Lookahead, perform, type SimulatedCluster } from '../../src/engine/index.ts';
 import type { Act } from '../../src/model/protocol/act.ts';
 import { boutique } from './apps.ts';
 import { breaking, SCALING, SHOP, USERS } from './shop.mjs';
+import { Worker } from './worker.ts';
 
 const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
 
-/** Three actions. Each gets an answer, a story that leads to it and, a minute later, a forecast with the change to blame. */
+/**
+ * Three actions. Each gets its story and its answer and, a minute later, a forecast with the change to blame. `firstStep`
+ * and `answer` are the longest times until the page had those.
+ */
 export function experimentsOn(app: string, cpuSeconds: () => () => number): Record<string, number> {
-  const start = clusterWith(app);
   const acts: Act[] = [
     typed(SCALING),
     typed(breaking(app)),
     { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker3' } },
   ];
-  const spent = { answers: 0, stories: 0, forecasts: 0 };
-  const timed = <Result>(what: keyof typeof spent, work: () => Result): Result => {
-    const stop = cpuSeconds();
-    const result = work();
-    spent[what] += stop();
-    return result;
-  };
-  for (const act of acts) {
-    const cluster = start.fork();
-    const step = { at: cluster.now, after: cluster.kernel.delivered, input: act };
-    const answer = timed('answers', () => finish(cluster.answerTo([step])));
-    perform(cluster, act);
-    timed('stories', () => new Lookahead(cluster.fork(), 'gist', undefined, answer).goOn(() => false));
-    cluster.advance(60_000);
-    timed('forecasts', () => finish(cluster.forecast()));
+  const spent = { stories: 0, forecasts: 0, firstStep: 0, answer: 0 };
+  for (const input of acts) {
+    const worker = workerWith(app);
+    worker.send({ type: 'answers', isOn: true });
+    const sinceAct = cpuSeconds();
+    const seen: { firstStep?: number; answer?: number } = {};
+    worker.listen = (message) => {
+      if (message.type === 'story' && message.beats.length > 0) seen.firstStep ??= sinceAct();
+      if (message.type === 'answered' && message.answer) seen.answer = sinceAct();
+    };
+    worker.send({ type: 'input', id: 0, input });
+    spent.stories += sinceAct();
+    spent.firstStep = Math.max(spent.firstStep, seen.firstStep ?? Number.NaN);
+    spent.answer = Math.max(spent.answer, seen.answer ?? Number.NaN);
+    worker.listen = undefined;
+    worker.send({ type: 'advance', ms: 60_000 });
+    const sinceMinute = cpuSeconds();
+    while (worker.ask({ ask: 'prognoses', round: 1 })?.isDone === false);
+    spent.forecasts += sinceMinute();
   }
-  return { seconds: spent.answers + spent.stories + spent.forecasts, ...spent };
+  return { seconds: spent.stories + spent.forecasts, ...spent };
 }
 
-function clusterWith(app: string): SimulatedCluster {
-  const cluster = createCluster({ seed: 1, workers: 3, version: '1.36' });
-  if (app === 'shop') perform(cluster, typed(SHOP));
-  else cluster.apply(boutique('default'));
-  cluster.advance(110_000);
-  cluster.ask(USERS);
-  cluster.advance(10_000);
-  return cluster;
-}
-
-function finish<Result>(work: Generator<unknown, Result>): Result {
-  for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
+function workerWith(app: string): Worker {
+  const worker = new Worker();
+  const manifests = boutique('default').map((one) => JSON.stringify(one));
+  const input: Act = app === 'shop' ? typed(SHOP) : { act: 'apply', text: manifests.join('\n---\n') };
+  worker.send({ type: 'create', options: { seed: 1, workers: 3, version: '1.36' }, playing: false, speed: 10 });
+  worker.send({ type: 'input', id: 0, input }, { type: 'advance', ms: 110_000 });
+  worker.send({ type: 'input', id: 0, input: { act: 'ask', users: USERS } }, { type: 'advance', ms: 10_000 });
+  worker.send({ type: 'speed', speed: 'story' });
+  return worker;
 }

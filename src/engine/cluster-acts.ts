@@ -32,7 +32,7 @@ import { beginUsers, endUsers } from './inputs/users/begin.ts';
 import { newUsersState } from './inputs/users/state.ts';
 import type { Moment } from './kernel/moment.ts';
 import { part } from './kernel/parts.ts';
-import type { AnswerWork, Step } from './observe/answer/answer.ts';
+import type { AnswerWork, Audience, Step } from './observe/answer/answer.ts';
 import type { ForecastWork, PrognosisWork } from './observe/diagnosis/forecast.ts';
 import { checkUsers } from './packets/check-users.ts';
 import type { Site } from './packets/site.ts';
@@ -368,8 +368,8 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   }
 
   /** Tries in copies what these steps lead to, from now or from an earlier moment. Step through it to the end. */
-  answerTo(steps: readonly Step[], from = this.moment()): AnswerWork {
-    return part('answers').answerOf(this.copyOf(from), steps);
+  answerTo(steps: readonly Step[], from = this.moment(), audience?: Audience): AnswerWork {
+    return part('answers').answerOf(this.copyOf(from), steps, audience);
   }
 
   /** An independent copy of the cluster. */

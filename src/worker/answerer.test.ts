@@ -1,82 +1,136 @@
-import { describe, expect, it } from 'vitest';
-import { createCluster } from '../engine/index.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { createCluster, Lookahead } from '../engine/index.ts';
 import type { Act } from '../model/protocol/act.ts';
-import type { LastAnswer } from '../model/protocol/answer.ts';
+import type { Speed } from '../model/protocol/playback.ts';
+import type { Run } from '../model/runs/run.ts';
 import { TestHost } from './test-host.ts';
 
 const typing = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
 const CREATE = 'kubectl create deployment web --image=nginx --replicas=3';
 const SCALE = 'kubectl scale replicaset -l app=web --replicas=5';
+const CORDON: Act = { act: 'cordon', node: 'kind-worker', unschedulable: true };
 
-function withApp(): TestHost {
-  const host = new TestHost({ seed: 1 }, { speed: 10 });
+function withApp(speed: Speed = 10): TestHost {
+  const host = new TestHost({ seed: 1 }, { speed });
+  host.send({ type: 'answers', isOn: true });
   host.input(typing(CREATE));
+  if (speed === 'story') host.send({ type: 'runUntilIdle' });
   host.pass(3_000);
   return host;
 }
 
-function answerIn(host: TestHost, withSteps = false): LastAnswer & { readonly slices: number } {
-  for (let slices = 1; ; slices++) {
-    const reply = host.ask({ ask: 'lastAnswer', withSteps }) as LastAnswer;
-    if (reply.isDone) return { ...reply, slices };
-  }
-}
+const factsIn = (host: TestHost) => host.standing.answer?.clauses.map(({ fact }) => fact);
 
-const factsIn = (host: TestHost) => answerIn(host).answer?.clauses.map(({ fact }) => fact);
+/** What the page has been told of answers since that message. */
+const answersSince = (host: TestHost, from: number) =>
+  host.said.slice(from).flatMap((one) => (one.type === 'answered' ? [one.answer] : []));
 
 describe('the answer to the last action', () => {
   it('is that of the package, and changes nothing', () => {
     const host = withApp();
+    host.send({ type: 'pause' });
     host.input(typing(SCALE));
     const digest = host.ask({ ask: 'digest' });
-    const { answer } = answerIn(host);
+    host.pass();
     expect(host.ask({ ask: 'digest' })).toBe(digest);
     const cluster = createCluster({ seed: 1 });
     cluster.run(CREATE);
     cluster.advance(30_000);
-    expect(answer?.clauses.map(({ fact }) => fact)).toEqual(cluster.whatIf(SCALE).facts.map(({ fact }) => fact));
+    expect(factsIn(host)).toEqual(cluster.whatIf(SCALE).facts.map(({ fact }) => fact));
   });
 
-  it('comes in slices if the copy has to run for long', () => {
-    const host = withApp();
+  it('comes from the same run as the story, whose steps are only ever added', () => {
+    const host = withApp('story');
+    const from = host.said.length;
+    const looks = vi.spyOn(Lookahead.prototype, 'goOn');
     host.input({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
-    const { answer, slices } = answerIn(host);
-    expect(slices).toBeGreaterThan(3);
-    expect(answer?.clauses.map(({ fact }) => fact.say)).toContain('pods-replaced');
+    host.pass();
+    expect(looks).not.toHaveBeenCalled();
+    looks.mockRestore();
+    expect(factsIn(host)?.map(({ say }) => say)).toContain('pods-replaced');
+    const parts = host.said.slice(from).filter((one) => one.type === 'story');
+    expect(parts.flatMap(({ beats }) => beats)).toEqual(host.beats);
+    expect(host.beats.map(({ fact }) => fact.say)).toContain('pods-given-up');
   });
 
-  it('is given up for a new action, and stands through a command that only reads', () => {
+  it('does not make the clock run on to a deadline', () => {
+    const host = withApp('story');
+    const began = host.now;
+    host.input(typing('kubectl set image deployment/web nginx=nginx:1.161'));
+    host.pass();
+    host.send({ type: 'runUntilIdle' });
+    host.pass();
+    expect(factsIn(host)?.map(({ say }) => say)).toContain('rollout-stalls');
+    expect(host.now - began).toBeLessThan(60_000);
+    expect(host.standing.answer?.clauses.filter(({ at }) => at > host.now)).toEqual([]);
+  });
+
+  it.each<Act>([CORDON, typing('kubectl cordon kind-worker')])('ends with the next change: $act', (act) => {
     const host = withApp();
-    host.input(typing(SCALE));
-    expect(host.ask({ ask: 'lastAnswer' })?.isDone).toBe(false);
+    const from = host.said.length;
+    host.input(act);
     host.pass(500);
-    host.input({ act: 'cordon', node: 'kind-worker', unschedulable: true });
-    host.pass(500);
-    host.input(typing('kubectl get pods'));
-    expect(factsIn(host)).toEqual([{ say: 'node-closed', count: 1, node: 'kind-worker', isCordoned: true, pods: 1 }]);
+    expect(answersSince(host, from)[0]).toBeUndefined();
+    expect(factsIn(host)).toMatchObject([{ say: 'node-closed', node: 'kind-worker' }]);
   });
 
-  it('has its steps at a fixed speed, also past a command that only reads, and they change nothing', () => {
+  it('stands through a command that only reads, without a blink', () => {
+    const host = withApp();
+    host.input(CORDON);
+    host.pass(500);
+    const from = host.said.length;
+    host.input(typing('kubectl get pods'));
+    host.pass(500);
+    expect(answersSince(host, from)).toEqual([]);
+    expect(factsIn(host)).toMatchObject([{ say: 'node-closed', node: 'kind-worker' }]);
+  });
+
+  it('has its steps at a fixed speed, also past a command that only reads', () => {
     const host = withApp();
     host.input(typing('kubectl scale deployment web --replicas=4'));
-    host.pass(20);
     host.input(typing('kubectl get pods | grep web'));
     host.pass(500);
-    const digest = host.ask({ ask: 'digest' });
-    const actors = answerIn(host, true).beats?.map(({ actor }) => actor);
-    expect(actors).toEqual(expect.arrayContaining(['scheduler', 'kubelet']));
-    expect(answerIn(host).beats).toBeUndefined();
-    expect(host.ask({ ask: 'digest' })).toBe(digest);
+    expect(host.standing.beats?.map(({ actor }) => actor)).toEqual(expect.arrayContaining(['scheduler', 'kubelet']));
+    expect(withApp('story').standing).toMatchObject({ answer: {}, beats: undefined });
   });
 
-  it('goes back with an undo, and is missing while nothing has been changed', () => {
+  it.each(['undo', 'seek'] as const)('goes back with an %s, before the first frame of the past', (type) => {
     const host = withApp();
+    const at = host.now - 1;
     host.input(typing(SCALE));
     host.pass(500);
-    host.send({ type: 'undo' });
-    expect(factsIn(host)).toMatchObject([{ say: 'pods-added', count: 3 }]);
+    const from = host.said.length;
+    host.send({ type, at });
+    const first = host.said.slice(from).find((one) => one.type === 'frame' || one.type === 'answered');
+    expect(first).toMatchObject({ answer: { clauses: [{ fact: { say: 'pods-added', count: 3 } }] } });
+  });
+
+  it('is missing while nothing has been changed, and when the page shows no answers', () => {
     const fresh = new TestHost({ seed: 1 }, { speed: 10 });
+    fresh.send({ type: 'answers', isOn: true });
     fresh.input(typing('kubectl get nodes'));
-    expect(answerIn(fresh).answer).toBeUndefined();
+    fresh.pass(500);
+    expect(fresh.standing.answer).toBeUndefined();
+    const host = withApp();
+    expect(host.standing.answer).toBeDefined();
+    host.send({ type: 'answers', isOn: false });
+    expect(host.standing.answer).toBeUndefined();
+  });
+
+  it('is the same for a class, for as long as its teacher has it', () => {
+    const teacher = withApp();
+    teacher.input(typing(SCALE));
+    teacher.pass(500);
+    teacher.input(typing('kubectl get pods'));
+    teacher.pass(500);
+    const student = new TestHost({ seed: 1 });
+    student.send({ type: 'answers', isOn: true });
+    const run = teacher.ask({ ask: 'run' }) as Run;
+    student.send({ type: 'follow', lead: { times: [teacher.now], isAnswered: true }, run });
+    student.pass();
+    expect(factsIn(student)).toEqual(factsIn(teacher));
+    expect(factsIn(student)).toBeDefined();
+    student.send({ type: 'follow', lead: { times: [teacher.now] } });
+    expect(student.standing.answer).toBeUndefined();
   });
 });

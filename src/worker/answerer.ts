@@ -1,10 +1,7 @@
-import { Lookahead, type Moment } from '../engine/cluster.ts';
-import { stopIfPartMissed } from '../engine/kernel/parts.ts';
-import type { QueryAnswers } from '../model/channel/query.ts';
+import { Consequences, type Moment } from '../engine/cluster.ts';
 import { HIDDEN_TERMINAL } from '../model/laptop.ts';
 import type { Act } from '../model/protocol/act.ts';
-import type { Answer } from '../model/protocol/answer.ts';
-import type { Beat } from '../model/protocol/story.ts';
+import type { Answer, StandingAnswer } from '../model/protocol/answer.ts';
 import type { History } from '../runs/history/history.ts';
 import { startOfLastAction } from '../runs/history/last-action.ts';
 import type { RecordedInput } from '../runs/history/playhead.ts';
@@ -13,24 +10,42 @@ import { sliceOf } from './slice.ts';
 
 /** So many of the reader's latest inputs can be answered, as after an undo. */
 const MOST_KEPT = 16;
-
-/** The story of chaos has no end, and no map can number so many steps. */
+/** So many actions may keep their copies of the cluster: a change, and a command that reads while it is worked out. */
+const MOST_UNDER_WAY = 2;
+/** The story of chaos has no end. */
 const MOST_STEPS = 60;
-const MESSAGES_AT_ONCE = 50;
 
-/** Works out in slices what the reader's last action leads to. The acts of a lesson or a loaded run get no answer. */
+/** What answering needs of the host. */
+interface AnswererHost {
+  readonly clock: Clock;
+  post(standing: StandingAnswer): void;
+  /** Without a story that is being told, the steps travel with the answer. */
+  tellsStories(): boolean;
+  /** False if a script that answers need has failed to arrive. */
+  hasScripts(): boolean;
+  /** Whether another page leads this one, and has an answer to its last action. */
+  isLedToAnswer(): boolean;
+}
+
+/**
+ * Decides which action's answer stands at the moment that is shown, works it out, and tells the page whenever that
+ * changes. The acts of a lesson or a loaded run get no answer.
+ */
 export class Answerer {
-  private readonly clock: Clock;
+  /** The page shows answers. */
+  isOn = false;
+  private readonly host: AnswererHost;
   /** The cluster just before each input. */
   private readonly moments = new Map<RecordedInput, Moment>();
   /** By the last input of their action. */
-  private readonly answers = new WeakMap<RecordedInput, Answer>();
-  private readonly steps = new WeakMap<Answer, readonly Beat[]>();
-  /** `of` is the key under which its result will be kept. */
-  private job: { readonly of: object; readonly work: Generator<void, void> } | undefined;
+  private readonly known = new Map<RecordedInput, Consequences>();
+  private job: Consequences | undefined;
+  /** A story may be waiting for its answer, so this is finished even if the page no longer shows answers. */
+  private shared: Consequences | undefined;
+  private posted: readonly unknown[] = [];
 
-  constructor(clock: Clock) {
-    this.clock = clock;
+  constructor(host: AnswererHost) {
+    this.host = host;
   }
 
   /** Call it before an act is entered, and what it returns afterwards. */
@@ -39,61 +54,100 @@ export class Answerer {
     const moment = isOwn && !history.isLarge ? history.cluster.moment() : undefined;
     return () => {
       const input = history.entered.at(-1);
-      if (moment && input) this.moments.set(input, moment);
-      for (const old of [...this.moments.keys()].slice(0, -MOST_KEPT)) this.moments.delete(old);
+      if (moment && input) keep(this.moments, input, moment);
     };
   }
 
-  /** A command that only reads leaves the answer to the action before it standing. */
-  work(history: History, withSteps = false): QueryAnswers['lastAnswer'] {
-    const isOpen = history.pending.length > 0;
-    for (let inputs = history.entered; ; ) {
-      const start = startOfLastAction(inputs);
-      const action = inputs.slice(Math.max(0, start));
-      const [first] = action;
-      const last = action.at(-1);
-      const moment = first && this.moments.get(first);
-      if (!last || !moment || action.every(isOfUsers)) return { isDone: true, isOpen };
-      const answer = this.answers.get(last);
-      if (answer === undefined) return this.goOn(last, this.findAnswer(history, action, last, moment));
-      const beats = withSteps ? this.steps.get(answer) : undefined;
-      if (answer.onlyReads) inputs = inputs.slice(0, start);
-      else if (withSteps && beats === undefined) return this.goOn(answer, this.findSteps(history, last, answer));
-      else return { isDone: true, isOpen, answer, ...(beats && { beats }) };
+  /** Another run. */
+  forget(): void {
+    this.moments.clear();
+    this.known.clear();
+    this.shared = undefined;
+  }
+
+  /** The story that begins at that time, if it is that of an action which gets an answer. */
+  storyFrom(history: History, since: number): Consequences | undefined {
+    const { inputs } = history.script;
+    const isOwn = inputs.at(-1)?.at === since && !this.host.isLedToAnswer();
+    this.shared = isOwn ? this.consequencesOfLast(history, inputs) : undefined;
+    return this.shared;
+  }
+
+  get isBusy(): boolean {
+    return this.job !== undefined;
+  }
+
+  /** Works for a moment, after which the worker has time for its frames. */
+  work(history: History): void {
+    if (this.job !== undefined) sliceOf(finishing(this.job), this.host.clock);
+    this.follow(history);
+  }
+
+  /** Call it whenever the inputs up to the shown moment may have changed. */
+  follow(history: History | undefined): void {
+    const standing = history && this.standingIn(history);
+    const { answer, isWhole, failure } = standing ?? {};
+    const beats = this.host.tellsStories() || !standing || !isFinished(standing) ? undefined : standing.beats;
+    const news = answer || failure ? [answer, isWhole, beats, failure] : [];
+    if (news.length === this.posted.length && news.every((one, i) => one === this.posted[i])) return;
+    this.posted = news;
+    this.host.post({ answer: answer && isWhole ? saidBy(answer, standing?.endsAt ?? 0) : answer, beats, failure });
+  }
+
+  /** A command that only reads leaves the answer to the action before it standing. Also chooses the next job. */
+  private standingIn(history: History): Consequences | undefined {
+    this.job = this.shared && !isFinished(this.shared) && !this.isOn ? this.shared : undefined;
+    for (let inputs = history.entered; ; inputs = inputs.slice(0, startOfLastAction(inputs))) {
+      const found = this.consequencesOfLast(history, inputs);
+      if (found === undefined) return undefined;
+      if (found.answer?.onlyReads) continue;
+      if (!isFinished(found)) this.job ??= found;
+      const mayOnlyRead = !found.isDecided && !found.isChange && isOfLaptop(inputs.at(-1) as RecordedInput);
+      if (!mayOnlyRead) return found;
     }
   }
 
-  private *findAnswer(
-    { cluster }: History,
-    action: readonly RecordedInput[],
-    last: RecordedInput,
-    moment: Moment,
-  ): Generator<void, void> {
-    this.answers.set(last, yield* cluster.answerTo(action, moment));
-  }
-
-  /** The story goes on past later inputs, because those have only read. */
-  private *findSteps(history: History, last: RecordedInput, answer: Answer): Generator<void, void> {
-    const look = new Lookahead(history.ahead(last.at).copy, 'gist', Number.POSITIVE_INFINITY, answer);
-    let seen = 0;
-    while (!look.goOn(() => ++seen % MESSAGES_AT_ONCE === 0) && look.beats.length < MOST_STEPS) yield;
-    this.steps.set(answer, look.beats);
-  }
-
-  /** Begins the work, unless the same is under way. */
-  private goOn(of: object, work: Generator<void, void>): QueryAnswers['lastAnswer'] {
-    const job = this.job?.of === of ? this.job : { of, work };
-    // If a copy misses a part of the engine, the work begins again when that has arrived.
-    this.job = undefined;
-    try {
-      if (!sliceOf(job.work, this.clock).done) this.job = job;
-      return { isDone: false };
-    } catch (error) {
-      stopIfPartMissed();
-      // Only a copy has failed, so the run itself goes on.
-      return { isDone: true, failure: String(error) };
-    }
+  private consequencesOfLast(history: History, inputs: readonly RecordedInput[]): Consequences | undefined {
+    const last = inputs.at(-1);
+    if (last === undefined || !this.isOn || history.isLarge) return undefined;
+    const action = inputs.slice(Math.max(0, startOfLastAction(inputs)));
+    const [first] = action as [RecordedInput];
+    const moment = this.moments.get(first);
+    if (action.every(isOfUsers) || (moment === undefined && !this.host.isLedToAnswer())) return undefined;
+    const known = this.known.get(last);
+    if (known !== undefined) return known;
+    const found = new Consequences({
+      since: last.at,
+      record: (audience) => {
+        if (!this.host.hasScripts()) throw new Error('a script has not arrived');
+        return history.cluster.answerTo(action, moment ?? history.momentBefore(first), audience);
+      },
+      copy: () => history.ahead(last.at).copy,
+    });
+    keep(this.known, last, found);
+    for (const old of [...this.known.values()].slice(0, -MOST_UNDER_WAY)) old.dropCopies();
+    return found;
   }
 }
 
+function keep<Value>(kept: Map<RecordedInput, Value>, input: RecordedInput, value: Value): void {
+  kept.set(input, value);
+  for (const old of [...kept.keys()].slice(0, -MOST_KEPT)) kept.delete(old);
+}
+
+const isFinished = ({ isDecided, isWhole, beats }: Consequences): boolean =>
+  isDecided && (isWhole || beats.length >= MOST_STEPS);
+
+function* finishing(job: Consequences): Generator<void, void> {
+  for (; !isFinished(job) && !job.answer?.onlyReads; yield) job.goOnALittle();
+}
+
+/** The clock does not run on for what comes after the story's end, such as a rollout's deadline. */
+const saidBy = (answer: Answer, end: number): Answer => ({
+  ...answer,
+  clauses: answer.clauses.map((clause) => ({ ...clause, at: Math.min(clause.at, end) })),
+});
+
 const isOfUsers = ({ input }: RecordedInput): boolean => input.act === 'ask' || input.act === 'stopAsking';
+
+const isOfLaptop = ({ input }: RecordedInput): boolean => 'terminal' in input || input.act === 'saveFile';

@@ -22,6 +22,8 @@ const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) ==
 
 /** Keeps a cluster in step with one on another page: the same acts at the same places, the same time, the same beat. */
 export class Follower {
+  /** The other page has an answer to its last action. */
+  isAnswered = false;
   private readonly host: FollowerHost;
   /** Until all of its inputs have been entered. */
   private run: LedRun | undefined;
@@ -43,13 +45,14 @@ export class Follower {
   }
 
   /** `run` comes with the first lead, and whenever it has changed. */
-  hear({ times, told }: LeaderPosition, run: LedRun | undefined): void {
+  hear({ times, told, isAnswered = false }: LeaderPosition, run: LedRun | undefined): void {
     if (run !== undefined) {
       this.run = run;
       this.isJoined = false;
     }
     this.times = [...this.times, ...times.map(nearestTick)].slice(-MOST_TIMES);
     this.told = told;
+    this.isAnswered = isAnswered;
   }
 
   /** Moves on by what belongs to so much real time. */

@@ -68,12 +68,10 @@ class Reader extends TestHost {
     return this.beats.map(({ fact }) => fact.say);
   }
 
-  /** The answer to the last action. The story is revised for it. */
   answer() {
-    let reply = this.ask({ ask: 'lastAnswer' });
-    while (reply?.isDone === false) reply = this.ask({ ask: 'lastAnswer' });
+    this.send({ type: 'answers', isOn: true });
     this.pass();
-    return reply?.answer?.clauses.map(({ fact }) => fact);
+    return this.standing.answer?.clauses.map(({ fact }) => fact);
   }
 
   tellAll(): void {
@@ -133,10 +131,10 @@ it.each([
 
 it('the steps that a waiting command has passed can be replayed', () => {
   const reader = new Reader();
+  reader.send({ type: 'answers', isOn: true });
   reader.act({ act: 'type', terminal: '2', text: 'kubectl create deployment slow --image=busybox -- sleep 9999\n' });
   expect(reader.type('kubectl delete pod -l app=slow')).toContain('deleted');
   expect(reader.terminal.waitsFor).toBe('command');
-  while (reader.ask({ ask: 'lastAnswer' })?.isDone === false);
   reader.pass();
   const { beats, now } = reader;
   expect(now - (beats[0]?.to as number)).toBeGreaterThan(29_000);

@@ -38,7 +38,10 @@ const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
   'speed',
   'detour',
   'freePlay',
+  'answers',
 ]);
+
+const ANSWER_PARTS = ['answers', 'diagnosis'] as const;
 
 type Post = (message: FromWorker) => void;
 
@@ -53,6 +56,8 @@ export class Host {
   private readonly opening: Opening;
   private readonly longTasks: LongTasks;
   private readonly ticks: Ticks;
+  /** An answer is worked out between the clock's ticks, so that it does not slow down what moves. */
+  private readonly answerTicks: Ticks;
   private readonly parts: PartLoader;
   private readonly player = new Player(
     (part) => this.post({ type: 'story', run: this.shown.number, ...part }),
@@ -77,17 +82,28 @@ export class Host {
     this.post = post;
     this.clock = clock;
     this.forecaster = new Forecaster(clock);
-    this.answerer = new Answerer(clock);
+    this.answerer = new Answerer({
+      clock,
+      post: (standing) => post({ type: 'answered', ...standing }),
+      tellsStories: () => player.speed === 'story' || this.follower !== undefined,
+      hasScripts: () => !ANSWER_PARTS.some((name) => this.parts.hasFailed(name)),
+      isLedToAnswer: () => this.follower?.isAnswered === true,
+    });
+    this.answerTicks = new Ticks(clock, {
+      restMs: () => (this.answerer.isBusy && !this.parts.holdsTime && !this.longTasks.isBusy ? 0 : undefined),
+      tick: () => this.work(() => this.answerer.work(this.shown.history as History)),
+    });
     this.ticks = new Ticks(clock, { restMs: () => this.restMs(), tick: (realMs) => this.tick(realMs) });
     this.parts = new PartLoader({
       download,
       receive: (message) => this.receive(message),
-      wake: () => this.ticks.plan(),
+      wake: () => this.plan(),
       onMissing: () => post({ type: 'scriptMissing' }),
     });
     this.longTasks = new LongTasks(clock, post, (message) => this.receive(message));
     this.shown = new ShownRun({
       post,
+      prepare: (history) => this.answerer.follow(history),
       playback: (history) => (this.follower ?? player).playback(history),
       decorate: (frame) => this.bridgeClients.slowReplay.over(frame),
     });
@@ -120,6 +136,7 @@ export class Host {
       tell: (piece) => post({ type: 'visited', ...piece }),
     });
     player.isVisited = () => this.bridgeClients.haveTime;
+    player.story.recorded = (history, since) => this.answerer.storyFrom(history, since);
     player.hasBursts = () => this.freePlay.hasBursts;
   }
 
@@ -161,6 +178,9 @@ export class Host {
         break;
       case 'freePlay':
         this.freePlay.set(message.isOn, message.isBrisk === true);
+        break;
+      case 'answers':
+        this.answerer.isOn = message.isOn;
         break;
       case 'forward':
         if (history !== undefined) player.forward(history, message.by);
@@ -245,7 +265,7 @@ export class Host {
         break;
       }
     }
-    this.ticks.plan();
+    this.plan();
   }
 
   private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
@@ -259,11 +279,6 @@ export class Host {
       // The step that the reader waits for comes first.
       if (this.visible && this.player.story.keepsReaderWaiting) return { prognoses: [], isDone: false };
       return this.forecaster.work(history.cluster, query.round);
-    }
-    if (query.ask === 'lastAnswer') {
-      const reply = this.answerer.work(history, query.withSteps);
-      if (reply?.answer) this.player.story.leadTo(reply.answer, history);
-      return reply;
     }
     if (query.ask === 'resumePoint') return resumePointOf(history, query.record) ?? null;
     if (query.ask === 'call') return this.shown.wholly(() => answerCall(query, history, this.player));
@@ -293,6 +308,7 @@ export class Host {
     const isNew = history.input(input, reply, joins);
     if (isNew === undefined) return;
     noteEntered();
+    if (this.answerer.isOn) this.parts.fetchAhead(ANSWER_PARTS);
     const isHurried = this.freePlay.hurries(history, input);
     if (!isHurried && joins === false && this.player.isInStory) this.player.interrupt(history, () => isAnswered);
     else this.player.begin(history, still);
@@ -321,6 +337,7 @@ export class Host {
     this.options = history.cluster.options;
     this.shown.replace(history);
     this.player.story.forget();
+    this.answerer.forget();
     this.freePlay.noteDetour(undefined);
     this.compare(null);
     this.show(record);
@@ -370,6 +387,7 @@ export class Host {
     this.player.pause();
     this.post({ type: 'stopped', message: sentenceOf(error), run: runOf(this.shown.history, this.options) });
     this.shown.close();
+    this.answerer.follow(undefined);
     this.longTasks.end();
   }
 
@@ -410,7 +428,13 @@ export class Host {
       this.stop(error);
       return;
     }
+    this.plan();
+  }
+
+  private plan(): void {
+    this.answerer.follow(this.shown.history);
     this.ticks.plan();
+    this.answerTicks.plan();
   }
 
   private step(component: string | undefined): void {

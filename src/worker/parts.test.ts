@@ -291,13 +291,26 @@ describe('parts that are loaded when they are missed', () => {
 
   it('let the answer to an action begin again', { tags: 'long' }, async () => {
     const page = new Page('lazily');
+    page.send({ type: 'answers', isOn: true });
     page.input(WEB);
     await page.wait(100);
-    let reply = await page.answer({ ask: 'lastAnswer' });
-    while (!reply?.isDone) reply = await page.answer({ ask: 'lastAnswer' });
     for (const name of page.downloads) needed.add(name);
-    expect(reply.failure).toBeUndefined();
-    expect(reply.answer?.clauses.map(({ fact }) => fact.say)).toContain('pods-added');
+    expect(page.standing.failure).toBeUndefined();
+    expect(page.standing.answer?.clauses.map(({ fact }) => fact.say)).toContain('pods-added');
+  });
+
+  it('tell a story even if the script for its answer does not arrive', async () => {
+    const page = new Page('lazily', { seed: 1 }, 'story');
+    page.input({ act: 'cordon', node: 'kind-worker', unschedulable: true });
+    await page.wait(1_000);
+    page.isOffline = true;
+    page.send({ type: 'answers', isOn: true });
+    page.input({ act: 'cordon', node: 'kind-worker', unschedulable: false });
+    await page.wait(1_000);
+    expect(page.heard('scriptMissing')).not.toEqual([]);
+    expect(page.standing.answer).toBeUndefined();
+    expect(page.heard('story').at(-1)).toMatchObject({ isWhole: true, id: page.told?.story });
+    expect(page.beats).not.toEqual([]);
   });
 
   it('mark the line of a finding', { tags: 'long' }, async () => {

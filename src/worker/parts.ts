@@ -48,6 +48,10 @@ export class PartLoader {
     return this.isLoading || this.isStalled;
   }
 
+  hasFailed(name: PartName): boolean {
+    return this.failed.has(name);
+  }
+
   /** Whether the message is not for now. */
   holds(message: ToWorker): boolean {
     if (this.isLoading) return this.waiting.push(message) > 0;

@@ -1,6 +1,7 @@
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import type { Query, QueryAnswers } from '../model/channel/query.ts';
 import type { Act } from '../model/protocol/act.ts';
+import type { StandingAnswer } from '../model/protocol/answer.ts';
 import type { Speed } from '../model/protocol/playback.ts';
 import type { Beat, Told } from '../model/protocol/story.ts';
 import { Host } from './host.ts';
@@ -65,6 +66,11 @@ export class TestHost {
 
   get told(): Told | undefined {
     return this.frame.playback.told;
+  }
+
+  /** The answer that stands, as the page has it. */
+  get standing(): StandingAnswer {
+    return this.said.findLast((message) => message.type === 'answered') ?? {};
   }
 
   /** Beats of the present story, as the page has them. */

@@ -37,6 +37,8 @@ export type ToWorker =
   | { readonly type: 'undo' }
   /** Whether the reader directs the cluster, and no lesson or script does. Results then never wait for a story. */
   | { readonly type: 'freePlay'; readonly isOn: boolean; readonly isBrisk?: boolean }
+  /** Whether the reader's actions get answers. */
+  | { readonly type: 'answers'; readonly isOn: boolean }
   | { readonly type: 'forward'; readonly by: Forward }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }

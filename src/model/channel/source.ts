@@ -1,5 +1,6 @@
 import type { Fact } from '../../words/facts.ts';
 import type { Act, Outcome } from '../protocol/act.ts';
+import type { StandingAnswer } from '../protocol/answer.ts';
 import type { BridgeRequest, BridgeResponse } from '../protocol/bridge.ts';
 import type { CompareWith, Difference } from '../protocol/comparison.ts';
 import type { DetourOrder, DetourStart } from '../protocol/detour.ts';
@@ -43,6 +44,8 @@ export interface ClusterSource {
    * a story stops to be read only where the cluster itself waits.
    */
   freePlay?(isOn: boolean, isBrisk?: boolean): void;
+  /** Whether the reader's actions get answers, which come as `answered` events. */
+  answers?(isOn: boolean): void;
   /** Moves the clock on as fast as it goes. A paused cluster stays paused. */
   forward?(by: Forward): void;
   query<Q extends Query>(query: Q): Promise<QueryAnswers[Q['ask']]>;
@@ -109,6 +112,8 @@ export type EngineEvent =
       /** There are no more. */
       readonly isWhole: boolean;
     }
+  /** It stands until the next such event, which comes before the frame that ends it. */
+  | ({ readonly type: 'answered' } & StandingAnswer)
   /** Of the other cluster of a comparison. */
   | { readonly type: 'otherFrame'; readonly epoch: number; readonly frame: Frame }
   | {

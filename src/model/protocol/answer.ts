@@ -29,15 +29,12 @@ export interface Answer {
   readonly onlyReads?: true;
 }
 
-/** How far the worker is with the answer to the reader's last action. */
-export interface LastAnswer {
-  readonly isDone: boolean;
-  /** Absent if that action gets none. */
-  readonly answer?: Answer;
-  /** The steps that lead from the action to its answer, if they were asked for. */
-  readonly beats?: readonly Beat[];
-  /** A command still runs, and may get more input. */
-  readonly isOpen?: boolean;
-  /** The error of Orrery's own at which the work has stopped. */
-  readonly failure?: string;
+/** What the page is to say about the reader's last action, at the moment that it shows. */
+export interface StandingAnswer {
+  /** Absent if that action gets none, or while it is worked out. */
+  readonly answer?: Answer | undefined;
+  /** The steps that lead to it, while the clock runs at a fixed speed and tells no stories. */
+  readonly beats?: readonly Beat[] | undefined;
+  /** The error of Orrery's own that has prevented the answer. */
+  readonly failure?: string | undefined;
 }

@@ -7,6 +7,8 @@ export const SAMPLE_MS = 50;
 export interface LeaderPosition {
   /** Samples of its virtual time since its last report, ending with the present. Followers replay them. */
   readonly times: readonly number[];
+  /** It has an answer to its last action. Followers work that out for themselves. */
+  readonly isAnswered?: boolean;
   /** The step that it shows, of the story that began at `since`. */
   readonly told?: {
     readonly since: number;

@@ -2,6 +2,7 @@ import {
   type Crash,
   continueFrom,
   type Message,
+  type Moment,
   type Outcome,
   type Position,
   perform,
@@ -251,6 +252,14 @@ export class History {
   playheadAt(at: number, id = this.current.id): Playhead | undefined {
     const branch = this.tree.get(id);
     return branch && this.replays.at(branch, at);
+  }
+
+  /** The cluster just before one of this branch's inputs was entered. */
+  momentBefore(input: RecordedInput): Moment {
+    const { current } = this;
+    const head = this.replays.headBefore(current, input.at - 1);
+    head.replayTo({ inputs: current.inputs.slice(0, current.inputs.indexOf(input)), end: input }, input.at);
+    return head.cluster.moment();
   }
 
   /** A copy of this branch as it was then, to see what follows; until something else was done to it. */

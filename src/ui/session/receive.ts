@@ -4,6 +4,7 @@ import { HORIZON_MINUTES } from '../../model/protocol/forward.ts';
 import { translatedSubject } from '../../words/output.ts';
 import { waitForRetry } from '../kit/failures/missing-scripts.ts';
 import { STORY_TEXT } from '../kit/story-text.ts';
+import { answerStore } from './narration/answer.ts';
 import { KEPT_SKIPS } from './playback.ts';
 import { say } from './said.ts';
 import type { Session } from './session.ts';
@@ -22,6 +23,10 @@ export function receive(session: Session, event: SourceEvent): void {
       break;
     case 'story':
       hearStory(session, event);
+      break;
+    case 'answered':
+      if (event.failure) console.error(`The answer to the last action failed: ${event.failure}`);
+      answerStore(session).setState({ standing: event });
       break;
     case 'history': {
       const branches = event.history.branches.map((one) => ({

@@ -9,6 +9,8 @@ import { PageObjects } from './page-objects.ts';
 /** What a shown run needs of the host. */
 interface Sender {
   post(message: FromWorker): void;
+  /** Sends what has to arrive before a frame. */
+  prepare(history: History): void;
   playback(history: History): Playback;
   /** Adds what is drawn but is no part of the run. */
   decorate(frame: Frame): Frame;
@@ -67,6 +69,7 @@ export class ShownRun {
     this.unobserve = cluster.observe(
       (frame) => {
         const newest = Math.max(history.newest, frame.now);
+        sender.prepare(history);
         this.post({
           type: 'frame',
           epoch,

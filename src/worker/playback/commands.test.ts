@@ -14,6 +14,7 @@ it.each([
   host.input({ act: 'apply', text: web });
   host.send({ type: 'advance', ms: 30_000 });
   host.pass();
+  host.send({ type: 'answers', isOn: true });
   host.send({ type: 'play' });
   host.send({
     type: 'input',
@@ -22,11 +23,7 @@ it.each([
     still: false,
   });
   host.pass();
-  const passed = host.beats.filter(({ to }) => to <= host.now).map(({ fact }) => fact);
-  while (host.ask({ ask: 'lastAnswer' })?.isDone === false);
-  host.pass();
   const { beats } = host;
-  expect(beats.map(({ fact }) => fact)).toEqual(expect.arrayContaining(passed));
   expect(beats.length).toBeGreaterThan(1);
   for (const place of beats.keys()) {
     expect(host.told).toEqual({ story: host.told?.story, beat: place, isShown: true });

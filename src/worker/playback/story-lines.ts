@@ -1,5 +1,5 @@
 /** What is known of a run's stories, apart from where the reader is in them. */
-import type { Lookahead } from '../../engine/cluster.ts';
+import type { Foresight } from '../../engine/cluster.ts';
 import type { FromWorker } from '../../model/channel/messages.ts';
 import { type Beat, beatsUntil, type Telling } from '../../model/protocol/story.ts';
 
@@ -19,8 +19,6 @@ export interface Line {
   endsAt: number;
   /** When anything happens in it, as far as that is known. */
   changes: readonly number[];
-  /** Its answer has been taken into account. */
-  isFinal?: true;
   /** The reader has asked for one of its steps, so it has no more bursts. */
   isStepped?: true;
 }
@@ -76,9 +74,10 @@ export class StoryLines {
     return line;
   }
 
-  /** Puts these steps in place of those from `first` on. With `whole`, the look ahead that has found the story's end. */
-  write(line: Line, first: number, beats: readonly Beat[], whole: Lookahead | undefined): void {
-    line.beats = [...line.beats.slice(0, first), ...beats];
+  /** Adds these steps. With `whole`, the look ahead that has found the story's end. */
+  write(line: Line, beats: readonly Beat[], whole: Foresight | undefined): void {
+    const first = line.beats.length;
+    line.beats = [...line.beats, ...beats];
     line.isWhole = whole !== undefined;
     if (whole !== undefined) {
       line.endsAt = whole.endsAt;

@@ -1,11 +1,9 @@
-import { Lookahead } from '../../engine/cluster.ts';
-import type { Answer } from '../../model/protocol/answer.ts';
+import { type Foresight, Lookahead } from '../../engine/cluster.ts';
 import { LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import type { History } from '../../runs/history/history.ts';
 import { Burst } from './burst.ts';
 import { Motion, type Skip } from './pace.ts';
-import { revised } from './revision.ts';
 import { hasOutlived, type Line, StoryLines, type StoryPart, tellsAct } from './story-lines.ts';
 import type { Stop } from './ticks.ts';
 
@@ -19,6 +17,8 @@ export class Storyteller {
   isOneByOne = false;
   /** Whether it was a running command that has last moved the clock between two steps. */
   isCarriedByCommand = false;
+  /** The main steps that follow from that time, if an answer runs the same action anyway. */
+  recorded: (history: History, since: number) => Foresight | undefined = () => undefined;
   private readonly lines: StoryLines;
   private telling: Telling = 'gist';
   private line: Line | undefined;
@@ -26,20 +26,15 @@ export class Storyteller {
   private place = -1;
   /** Whether the place is still to be found, because the story is not yet known as far as this. */
   private isFinding = false;
-  /** No step has been told since time last jumped, so a revision may change all of them. */
-  private hasJumped = false;
   /** How many more beats were asked for. */
   private wanted = 0;
-  /** The reader has asked for the end, which moves if the answer adds steps later. */
+  /** The reader has asked for the end. */
   private isRushed = false;
   private isStill = false;
   /** The last position that was given out. */
   private said: Told | undefined;
-  private look: Lookahead | undefined;
-  /** The same story once more, now that its answer is known. */
-  private revision: Lookahead | undefined;
+  private look: Foresight | undefined;
   private motion: Motion | undefined;
-  /** It stays when it is over, because a revision may add steps to it. */
   private burst: Burst | undefined;
   private isHeld = false;
 
@@ -98,7 +93,6 @@ export class Storyteller {
       if (line !== this.line) this.leave(line);
       if (!line.isWhole && this.look === undefined) this.tellFrom(history, line.since);
     }
-    this.hasJumped = true;
     this.isFinding = true;
     this.findPlace(now);
   }
@@ -116,12 +110,10 @@ export class Storyteller {
   leave(line: Line | undefined): void {
     this.line = line;
     this.place = -1;
-    this.hasJumped = false;
     this.isFinding = false;
     this.wanted = 0;
     this.isRushed = false;
     this.look = undefined;
-    this.revision = undefined;
     this.motion = undefined;
     this.burst = undefined;
     this.isCarriedByCommand = false;
@@ -129,19 +121,17 @@ export class Storyteller {
 
   /** Looks at what follows from a moment of this branch: that is the present story now. */
   tellFrom(history: History, since: number): void {
-    const { copy, until } = history.ahead(since);
-    const look = new Lookahead(copy, this.telling, until);
+    const recorded = this.telling === 'gist' ? this.recorded(history, since) : undefined;
+    const { look, until } = recorded
+      ? { look: recorded, until: Number.POSITIVE_INFINITY }
+      : this.lookFrom(history, since);
     this.leave(this.lines.begin(history.branch, { telling: this.telling, since, until, changes: look.changes }));
     this.look = look;
   }
 
-  /** A story begins before its answer is known. The steps that are still to come then become those that the answer needs. */
-  leadTo(answer: Answer, history: History): void {
-    const { line } = this;
-    if (line?.telling !== 'gist' || line.since !== answer.from || line.isFinal) return;
-    const { copy, until } = history.ahead(line.since);
-    this.revision = new Lookahead(copy, line.telling, until, answer);
-    line.isFinal = true;
+  private lookFrom(history: History, since: number): { readonly look: Foresight; readonly until: number } {
+    const { copy, until } = history.ahead(since);
+    return { look: new Lookahead(copy, this.telling, until), until };
   }
 
   private findPlace(now: number): void {
@@ -228,7 +218,6 @@ export class Storyteller {
   /** Time has gone back to the moment of that beat. */
   standAt(place: number): void {
     this.place = place;
-    this.hasJumped = false;
     this.isFinding = false;
   }
 
@@ -253,13 +242,7 @@ export class Storyteller {
 
   /** Whether there is something to do: to look ahead, or to move. */
   get isBusy(): boolean {
-    return (
-      this.isLooking ||
-      this.isRevising ||
-      (this.motion !== undefined && !this.isHeld) ||
-      this.canGoOn ||
-      this.burstLingers
-    );
+    return this.isLooking || (this.motion !== undefined && !this.isHeld) || this.canGoOn || this.burstLingers;
   }
 
   /** Whether the reader has asked for a beat that is not known yet. */
@@ -280,10 +263,6 @@ export class Storyteller {
 
   private get isLooking(): boolean {
     return this.look !== undefined && (this.line?.beats.length ?? 0) - this.place <= KNOWN_AHEAD;
-  }
-
-  private get isRevising(): boolean {
-    return this.revision !== undefined && this.look === undefined;
   }
 
   private get canGoOn(): boolean {
@@ -343,7 +322,6 @@ export class Storyteller {
     if (dueAt > history.cluster.now) history.advanceTo(dueAt, stop);
     if (this.motion !== undefined && !this.isHeld) this.move(history, this.motion, realMs, stop);
     if (this.isLooking) this.lookOn(history, stop);
-    else if (this.isRevising) this.revise(history, stop);
     this.endStalledBurst(history);
   }
 
@@ -375,7 +353,6 @@ export class Storyteller {
       this.wanted = wanted;
       return;
     }
-    this.hasJumped = false;
     this.place++;
     this.wanted = Math.max(0, this.wanted - 1);
     if (!this.burst?.takes(beat)) this.burst = undefined;
@@ -412,28 +389,13 @@ export class Storyteller {
     const isWhole = look.goOn(stop);
     const first = line.beats.length;
     if (look.beats.length === first && !isWhole) return;
-    this.lines.write(line, first, look.beats.slice(first), isWhole ? look : undefined);
+    this.lines.write(line, look.beats.slice(first), isWhole ? look : undefined);
     const { cluster } = history;
     if (isWhole) {
       this.look = undefined;
       this.moveToEnd(cluster.now);
     }
     this.findPlace(cluster.now);
-    cluster.publish();
-  }
-
-  private revise({ cluster }: History, stop: Stop): void {
-    const { revision, line } = this;
-    if (line === undefined || !revision?.goOn(stop)) return;
-    this.revision = undefined;
-    const first = this.hasJumped ? 0 : this.place + 1;
-    const now = this.hasJumped ? line.since : (this.motion?.to ?? cluster.now);
-    const beats = revised(line.beats.slice(0, first), revision.beats, now);
-    if (beats === undefined) return;
-    this.lines.write(line, first, beats, revision);
-    if (this.hasJumped) this.place = beats.findLastIndex(({ to }) => to <= cluster.now);
-    else this.moveToEnd(cluster.now);
-    if (this.isRushed) this.goOn(Number.POSITIVE_INFINITY, true);
     cluster.publish();
   }
 }

@@ -15,30 +15,40 @@ import { withShortNames } from './names.ts';
 import { namedOf } from './objects.ts';
 import { clauseOf, isLive, Phase } from './phase.ts';
 import { accountedFor, reasonsOfGap } from './reasons.ts';
-import { Recording } from './recording.ts';
+import { type Onlooker, Recording } from './recording.ts';
 import { replacementsOf } from './replacements.ts';
 import { clausesOfSteps, isOfUsers, type Step, takeSteps } from './steps.ts';
 import { clausesOfUsers } from './users.ts';
 
-export type { Step };
+export type { Onlooker, Step };
 
 /** It pauses often, so that a worker can go on with its frames. */
 export type AnswerWork = Generator<void, Answer>;
 
+/** What else is derived from the run with the change, or wants to know how far that is. */
+export interface Audience {
+  /** It joins the acts of a run. */
+  readonly onlooker?: Onlooker;
+  /** Called as soon as the steps are known to do more than read. */
+  onChange?(): void;
+}
+
 /** `before` is a copy of the cluster from before the first step, which this takes over. */
-export function* answerOf(before: Copy, steps: readonly Step[]): AnswerWork {
+export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onChange }: Audience = {}): AnswerWork {
   if ((before.store()?.keys.size ?? 0) > LARGE.objectsForExperiments) {
     const clauses = [clauseOf({ say: 'too-large' }, 'refusal', [{ at: before.now }])];
     return { from: before.now, until: before.now, clauses, findings: [] };
   }
   const start = new Look(before);
   yield;
-  const changed = new Recording(before.fork(), start);
+  const changed = new Recording(before.fork(), start, onChange);
   yield;
-  const taken = yield* takeSteps(changed, steps);
+  const taken = yield* takeSteps(changed, steps, onlooker);
   const hasWritten = taken.some((one) => one.hasWritten);
   const onlyReads = !hasWritten && !changed.hasAskedToWrite;
+  if (!onlyReads) onChange?.();
   if (hasWritten) yield* changed.rest();
+  changed.part();
   yield* changed.look();
   const times = { from: start.at, until: changed.end.at };
   const whole = new Phase(changed, start, changed.end);

@@ -5,7 +5,8 @@ import { selects } from '../../../model/api/selectors.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
-import { hasRunOn, uidOf } from './look.ts';
+import { changedKeysOf, isUpdated, mountsOf, updatesFiles } from '../mounts.ts';
+import { hasRunOn } from './look.ts';
 import { namedOf } from './objects.ts';
 import { type App, clauseOf, isLive, type Phase } from './phase.ts';
 import type { Write } from './recording.ts';
@@ -40,9 +41,7 @@ function changeOf(phase: Phase, app: App, pods: readonly Pod[], write: Write<Con
   const { object, key } = write;
   const { name } = object.metadata;
   const isSecret = (object.kind as string) === 'Secret';
-  const old = (phase.from.objects.get(key) as ConfigMap | undefined)?.data ?? {};
-  const data = object.data ?? {};
-  const changed = Object.keys({ ...old, ...data }).filter((one) => old[one] !== data[one]);
+  const changed = changedKeysOf(phase.from.objects.get(key) as ConfigMap | undefined, object);
   if (changed.length === 0) return [];
   const hasInEnvironment = (pod: Pod): boolean =>
     containersOf(pod).some(
@@ -53,30 +52,15 @@ function changeOf(phase: Phase, app: App, pods: readonly Pod[], write: Write<Con
           return source?.name === name && changed.includes(source.key);
         }),
     );
-  const mountsOf = (pod: Pod) => {
-    const volumes = (pod.spec.volumes ?? []).filter(({ secret, configMap, projected }) =>
-      [{ secret: secret && { ...secret, name: secret.secretName }, configMap }, ...(projected?.sources ?? [])].some(
-        (one) => {
-          const source = isSecret ? one.secret : one.configMap;
-          return source?.name === name && (source.items?.some((item) => changed.includes(item.key)) ?? true);
-        },
-      ),
-    );
-    const mounts = pod.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
-    return mounts.filter((mount) => volumes.some((volume) => volume.name === mount.name));
-  };
   const updates = pods.flatMap((pod) => {
-    const whole = mountsOf(pod).filter(({ subPath, subPathExpr }) => !subPath && !subPathExpr);
-    const isOwn = (path: string): boolean =>
-      path.includes(uidOf(pod)) && whole.some((one) => path.endsWith(`/${one.name}`));
-    return phase.within(phase.recording.writtenVolumes).find(({ at, path }) => at >= write.at && isOwn(path)) ?? [];
+    const mounts = mountsOf(pod, object, changed);
+    const written = phase.within(phase.recording.writtenVolumes);
+    return written.find(({ at, path }) => at >= write.at && updatesFiles(path, pod, mounts)) ?? [];
   });
   const apps = [app.name];
   const keys = [app.key, key];
   const inEnvironment = pods.filter(hasInEnvironment).length;
-  const bySubPath = pods.filter((pod) =>
-    mountsOf(pod).some(({ subPath, subPathExpr }) => subPath || subPathExpr),
-  ).length;
+  const bySubPath = pods.filter((pod) => !mountsOf(pod, object, changed).every(isUpdated)).length;
   const clauses: Clause[] = [];
   if (inEnvironment > 0)
     clauses.push(

@@ -2,7 +2,7 @@
 import { isReady } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { ActiveFault, HealthLine, Tally, TerminalView, UsersView } from '../../../model/cluster.ts';
+import type { ActiveFault, HealthLine, TerminalView, UsersView } from '../../../model/cluster.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import type { Lacking } from '../../../words/facts.ts';
@@ -11,28 +11,18 @@ import type { ActTarget } from '../../inputs/acts/act-target.ts';
 import type { Position } from '../../inputs/event-loop.ts';
 import type { UsersState } from '../../inputs/users/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Message } from '../../kernel/types.ts';
 import { endpointsIn } from '../../os/network/packet-filter.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { health } from '../health.ts';
+import type { StoryCopy } from '../story/lookahead.ts';
 
 /** What an answer needs of a cluster. */
-export interface Copy extends ActTarget {
-  readonly kernel: Kernel;
-  readonly now: number;
-  readonly settled: boolean;
-  readonly isAsked: boolean;
-  readonly nextFaultAt: number | undefined;
+export interface Copy extends ActTarget, StoryCopy {
   fork(): Copy;
   store(): Store | undefined;
-  list(kind: string): readonly KubernetesObject[];
   examine(): { readonly findings: readonly Finding[] };
   terminal(id: string, since?: number): TerminalView;
-  readonly faults: readonly ActiveFault[];
   usersState(): UsersState | undefined;
-  users(): readonly UsersView[];
-  shownTotal(names?: readonly string[]): Tally;
-  advanceTo(target: number, stop: (message: Message) => boolean): boolean;
   advanceToPosition(position: Position): void;
 }
 

@@ -54,6 +54,8 @@ const MESSAGES_AT_ONCE = 50;
 const HORIZON_MS = 660_000;
 /** What only looks around now and then has noticed a change by then: a node's silence, orphaned pods, a new ConfigMap. */
 const QUIET_MS = 100_000;
+/** Users have noticed a change by then, also through a cached DNS answer. It is longer than a failure counts as recent. */
+const USERS_QUIET_MS = 35_000;
 /** A fault that begins or ends later than this is not waited for. */
 const LONGEST_WAIT_MS = 3_600_000;
 /** A busy cluster is followed for less time. */
@@ -65,8 +67,18 @@ const DIAGNOSED_AFTER_MS = 2_000;
 /** These act on a timer, however quiet the cluster is. */
 const TIMED_KINDS = ['HorizontalPodAutoscaler', 'CronJob'];
 
+/** Sees the same run as a recording, from the last step on. */
+export interface Onlooker {
+  /** From here on it may read the copy. */
+  begin(copy: Copy): void;
+  /** Says whether it has seen enough. */
+  see(message: Message): boolean;
+  /** The recording has no more use for that copy, so the onlooker has to advance it. */
+  takeOver(): void;
+}
+
 export class Recording {
-  readonly copy: Copy;
+  copy: Copy;
   /** The first is from before any step. The others are from before a later step or the end of a fault, and from the end. */
   readonly looks: Look[];
   /** When a step was taken, or a fault began or ended on its own. */
@@ -93,8 +105,12 @@ export class Recording {
   /** The newest version of every object that there has been, by UID. */
   private readonly known = new Map<string, KubernetesObject>();
   private readonly heard = new Set<string>();
+  private readonly onAskedToWrite: (() => void) | undefined;
   private readonly firstRevision: number;
   private readonly mostDelivered: number;
+  private onlooker: Onlooker | undefined;
+  /** When it is worth asking again whether anything is going to happen. */
+  private scoutsAt = 0;
   private userNames: readonly string[] = [];
   private countBefore = { sent: 0, failed: 0 };
   private newsAt: number;
@@ -102,7 +118,8 @@ export class Recording {
   private appNewsAt = Number.NEGATIVE_INFINITY;
 
   /** It takes the copy over. */
-  constructor(copy: Copy, start: Look) {
+  constructor(copy: Copy, start: Look, onAskedToWrite?: () => void) {
+    this.onAskedToWrite = onAskedToWrite;
     this.copy = copy;
     this.looks = [start];
     this.failures = new Failures(start, (object) => this.workloadOf(object));
@@ -137,6 +154,20 @@ export class Recording {
     yield;
   }
 
+  admit(onlooker: Onlooker): void {
+    onlooker.begin(this.copy);
+    this.onlooker = onlooker;
+  }
+
+  /** An onlooker that has not seen enough keeps the copy, and the recording goes on with another. */
+  part(): void {
+    const { onlooker } = this;
+    if (onlooker === undefined) return;
+    this.copy = this.copy.fork();
+    this.onlooker = undefined;
+    onlooker.takeOver();
+  }
+
   noteStep(): void {
     this.stepTimes.push(this.copy.now);
     this.newsAt = this.copy.now;
@@ -149,25 +180,47 @@ export class Recording {
 
   /** Lets time pass until nothing more is going to happen, or for as long as is worth waiting. */
   *rest(): Generator<void> {
-    const { copy } = this;
-    const latest = copy.now + LONGEST_WAIT_MS;
-    const began = copy.now;
+    const began = this.copy.now;
+    const latest = began + LONGEST_WAIT_MS;
     while (!this.isExhausted) {
+      const { copy } = this;
       const isFaultDue = (copy.nextFaultAt ?? Number.POSITIVE_INFINITY) < latest;
       const isQuiet = copy.now - this.newsAt >= QUIET_MS && copy.settled && !this.hasTimedWork;
       const isOver = copy.now >= Math.max(began, this.stepTimes.at(-1) ?? began) + HORIZON_MS;
       if (!isFaultDue && (isQuiet || isOver)) return;
+      if (!isFaultDue && this.areUsersIdle && (yield* this.staysQuiet())) return;
       yield* this.tick(Number.POSITIVE_INFINITY);
     }
   }
 
+  /** Whether there are users, and nothing has happened to them or to the cluster for a while. */
+  private get areUsersIdle(): boolean {
+    const { copy, requests } = this;
+    const since = copy.now - USERS_QUIET_MS;
+    if (this.onlooker || !copy.isAsked || !copy.settled || this.newsAt > since || copy.now < this.scoutsAt)
+      return false;
+    const before = requests.findLast(({ at }) => at <= since);
+    return before !== undefined && before.failed === requests.at(-1)?.failed && !this.hasTimedWork;
+  }
+
+  /** Waits for the rest of the quiet time in a copy without users, which costs a fraction. */
+  private *staysQuiet(): Generator<void, boolean> {
+    const scout = new Recording(this.copy.fork(), this.start);
+    const { newsAt } = scout;
+    scout.healthChanges.push(...this.healthChanges);
+    scout.userNames = [];
+    scout.copy.stopAsking();
+    yield* scout.pass(this.newsAt + QUIET_MS, () => scout.newsAt > newsAt);
+    this.scoutsAt = scout.copy.now + USERS_QUIET_MS;
+    return scout.newsAt === newsAt && scout.copy.settled && scout.healthChanges.length === this.healthChanges.length;
+  }
+
   /** The same before a further step, which need not wait for what only retries, or runs on a schedule. */
   *pause(): Generator<void> {
-    const { copy } = this;
-    const end = copy.now + HORIZON_MS;
-    const began = copy.now;
-    const isQuiet = (): boolean => copy.now - Math.max(began, this.appNewsAt) >= QUIET_MS && !this.awaitsEviction;
-    while (!this.isExhausted && copy.now < end && !isQuiet()) yield* this.tick(end);
+    const began = this.copy.now;
+    const end = began + HORIZON_MS;
+    const isQuiet = (): boolean => this.copy.now - Math.max(began, this.appNewsAt) >= QUIET_MS && !this.awaitsEviction;
+    while (!this.isExhausted && this.copy.now < end && !isQuiet()) yield* this.tick(end);
   }
 
   private get awaitsEviction(): boolean {
@@ -214,6 +267,7 @@ export class Recording {
       let left = MESSAGES_AT_ONCE;
       hasArrived = copy.advanceTo(target, (message) => {
         this.see(message);
+        if (this.onlooker?.see(message)) this.onlooker = undefined;
         return --left <= 0 || isDone?.() === true;
       });
       yield;
@@ -241,7 +295,8 @@ export class Recording {
       this.findingsAtFailure = copy.examine().findings;
     if (sent < MOST_REQUESTS || copy.list('HorizontalPodAutoscaler').length > 0) return;
     this.usersStoppedAt = copy.now;
-    copy.stopAsking();
+    this.part();
+    this.copy.stopAsking();
   }
 
   private see({ id: message, body, from, to, sentAt, dueAt: at, cause }: Message): void {
@@ -262,6 +317,7 @@ export class Recording {
         break;
       case 'apiRequest':
         this.hasAskedToWrite ||= componentOf(from) === 'kubectl' && body.method !== 'GET' && isStoring(body);
+        if (this.hasAskedToWrite) this.onAskedToWrite?.();
         break;
       case 'apiResponse':
         if (body.status === 429) this.seeRefusal(body.body as Status, cause, { at, message, delivered });

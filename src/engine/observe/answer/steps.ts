@@ -8,7 +8,7 @@ import { truthOf } from './conditions.ts';
 import type { Look } from './look.ts';
 import { startsDeletion } from './objects.ts';
 import { clauseOf, Phase } from './phase.ts';
-import type { Recording, Write } from './recording.ts';
+import type { Onlooker, Recording, Write } from './recording.ts';
 
 /** A command line, an act, or an act of a run with its place there. */
 export type Step = string | Act | (Position & { readonly input: Act });
@@ -42,21 +42,24 @@ const OUTSIDE: ReadonlySet<Act['act']> = new Set(['copyFiles', 'saveFile', 'stop
  * A step is taken when the cluster has come to rest after the one before. A `sleep` between two steps replaces that
  * wait, and faults in a row begin together.
  */
-export function* takeSteps(recording: Recording, steps: readonly Step[]): Generator<void, Taken[]> {
-  const { copy } = recording;
+export function* takeSteps(
+  recording: Recording,
+  steps: readonly Step[],
+  onlooker?: Onlooker,
+): Generator<void, Taken[]> {
   const taken: Taken[] = [];
   for (const [i, step] of steps.entries()) {
     const previous = steps[i - 1];
     const sleepMs = sleepOf(step);
     if (sleepMs !== undefined) {
-      yield* recording.pass(copy.now + sleepMs);
+      yield* recording.pass(recording.copy.now + sleepMs);
       continue;
     }
     if (isRecorded(step)) {
-      taken.push(yield* replay(recording, steps.filter(isRecorded)));
+      taken.push(yield* replay(recording, steps.filter(isRecorded), onlooker));
       break;
     }
-    if (isFault(previous) && isFault(step)) yield* recording.pass(copy.now + TOGETHER_MS);
+    if (isFault(previous) && isFault(step)) yield* recording.pass(recording.copy.now + TOGETHER_MS);
     else if (previous !== undefined) {
       if (sleepOf(previous) === undefined && taken.at(-1)?.hasWritten) yield* recording.pause();
       if (taken.length > 0) yield* recording.look();
@@ -91,7 +94,7 @@ function typed({ copy }: Recording, line: string): Act {
 }
 
 /** The acts of one action of a run are entered where they were, so the copy goes exactly as the run does. */
-function* replay(recording: Recording, steps: readonly Recorded[]): Generator<void, Taken> {
+function* replay(recording: Recording, steps: readonly Recorded[], onlooker?: Onlooker): Generator<void, Taken> {
   const { copy } = recording;
   const begun: Begun[] = [];
   for (const step of steps) {
@@ -100,6 +103,7 @@ function* replay(recording: Recording, steps: readonly Recorded[]): Generator<vo
     recording.noteStep();
     begun.push(begin(recording, step.input));
   }
+  if (onlooker) recording.admit(onlooker);
   return yield* finish(recording, begun);
 }
 
@@ -118,40 +122,42 @@ function begin(recording: Recording, act: Act): Begun {
   if (act.act === 'ask' || act.act === 'stopAsking') recording.recountUsers();
   let outcome = typeof started === 'function' ? undefined : started;
   const poll = (): Outcome | undefined => {
-    if (typeof started === 'function') outcome ??= started(copy);
+    if (typeof started === 'function') outcome ??= started(recording.copy);
     return outcome;
   };
   return { act, at: copy.now, shown, outcome: poll };
 }
 
 function* finish(recording: Recording, begun: readonly Begun[]): Generator<void, Taken> {
-  const { copy } = recording;
   const [{ act, at, shown }] = begun as [Begun];
-  yield* recording.pass(copy.now + ACT_PATIENCE_MS, () => begun.filter((one) => !one.outcome()).length === 0);
+  yield* recording.pass(recording.copy.now + ACT_PATIENCE_MS, () => begun.filter((one) => !one.outcome()).length === 0);
   const error = begun.map((one) => errorOf(one.outcome())).find(Boolean);
   if (act.act !== 'type' || error !== undefined) {
     const isPartlyDone = recording.writes.some((write) => write.isByUser && write.at >= at);
     const hasWritten = isPartlyDone || begun.some((one) => !OUTSIDE.has(one.act.act) && !errorOf(one.outcome()));
-    return { at, endedAt: copy.now, isCommand: false, error, hasWritten };
+    return { at, endedAt: recording.copy.now, isCommand: false, error, hasWritten };
   }
   const { terminal } = act;
   const hasEnded = (): boolean => {
-    const { waitsFor, from, hasUnread, isClosed, download } = copy.terminal(terminal, Number.MAX_SAFE_INTEGER);
+    const { waitsFor, from, hasUnread, isClosed, download } = recording.copy.terminal(
+      terminal,
+      Number.MAX_SAFE_INTEGER,
+    );
     return from > shown && !hasUnread && (waitsFor !== 'nothing' || isClosed || download !== undefined);
   };
-  const lines = () => ranLinesIn(copy.kernel, terminal).filter(({ outputFrom }) => outputFrom > shown);
+  const lines = () => ranLinesIn(recording.copy.kernel, terminal).filter(({ outputFrom }) => outputFrom > shown);
   const hasWritten = (): boolean =>
     lines().some(({ access }) => access.writes.some((place) => place !== 'laptop' && place !== 'shell'));
-  yield* recording.pass(copy.now + ACT_PATIENCE_MS, hasEnded);
+  yield* recording.pass(recording.copy.now + ACT_PATIENCE_MS, hasEnded);
   if (hasWritten()) yield* recording.pass(at + COMMAND_PATIENCE_MS, hasEnded);
-  const { waitsFor, status, isClosed } = copy.terminal(terminal, Number.MAX_SAFE_INTEGER);
+  const { waitsFor, status, isClosed } = recording.copy.terminal(terminal, Number.MAX_SAFE_INTEGER);
   const hangs = waitsFor !== 'command' && !isClosed;
   const failed = lines().flatMap(({ commands }) => commands.filter((one) => one.status !== 0 && one.errors !== ''));
   const why = mainLineOf(failed.at(-1)?.errors ?? '') ?? `exit status ${status}`;
   const hasFailed = !hangs && (status !== 0 || (failed.length > 0 && IGNORES_FAILURE.test(act.text)));
   return {
     at,
-    endedAt: copy.now,
+    endedAt: recording.copy.now,
     isCommand: true,
     error: hasFailed ? why : undefined,
     hangs,

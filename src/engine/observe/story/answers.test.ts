@@ -3,7 +3,8 @@
 /** A story leads to its answer: each deed that the answer names has a step, and routine work beside it has none. */
 import { expect, it } from 'vitest';
 import type { Act } from '../../../model/protocol/act.ts';
-import { Lookahead } from '../../cluster.ts';
+import type { Answer } from '../../../model/protocol/answer.ts';
+import { Consequences } from '../../cluster.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import { componentOf } from '../../kernel/types.ts';
 import { bySuite } from '../../testing/effort.ts';
@@ -16,16 +17,20 @@ const EVERY = bySuite({ ci: 8, long: 1 });
 const questions = QUESTIONS.filter(({ steps }) => steps.length === 1).filter((_, i) => i % EVERY === 1 % EVERY);
 
 function toldOf(question: Question) {
-  const { cluster, steps } = prepared(question);
-  const [step] = steps as [string | Act];
+  const { cluster, steps: asked } = prepared(question);
+  const [step] = asked as [string | Act];
   const act: Act = typeof step === 'string' ? { act: 'type', terminal: 'story', text: `${step}\n` } : step;
-  const work = cluster.answerTo([{ at: cluster.now, after: cluster.kernel.delivered, input: act }]);
-  let progress = work.next();
-  while (!progress.done) progress = work.next();
+  const before = cluster.moment();
+  const steps = [{ ...cluster.position, input: act }];
   perform(cluster, act);
-  const look = new Lookahead(cluster.fork(), 'gist', undefined, progress.value);
-  look.goOn(() => false);
-  return { cluster, answer: progress.value, look, story: look.beats.map(wordsOf).join('\n') };
+  const look = new Consequences({
+    since: cluster.now,
+    record: (audience) => cluster.answerTo(steps, before, audience),
+    copy: () => cluster.fork(),
+  });
+  while (!look.isWhole || !look.isDecided) look.goOnALittle();
+  expect(look.failure).toBeUndefined();
+  return { cluster, answer: look.answer as Answer, look, story: look.beats.map(wordsOf).join('\n') };
 }
 
 it.each(questions)('tells what the answer needs when $ask', { timeout: 60_000 }, (question) => {

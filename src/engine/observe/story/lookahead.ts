@@ -1,5 +1,4 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
-import type { Answer } from '../../../model/protocol/answer.ts';
 import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -9,8 +8,8 @@ import { Causes } from './causes.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import type { Happening } from './happening.ts';
-import { isGoneForGood, mainTopic } from './main-steps.ts';
-import { Needs } from './needs.ts';
+import { mainTopic } from './main-steps.ts';
+import { MountedFiles } from './mounted-files.ts';
 import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
 import { PeriodicWork } from './periodic-work.ts';
@@ -40,7 +39,7 @@ const ASK_AGAIN_MS = 1_000;
 export type End = 'settled' | 'retries';
 
 /** What a look needs of the cluster that it runs. */
-interface Cluster extends Store, Asked {
+export interface StoryCopy extends Store, Asked {
   readonly kernel: Kernel;
   readonly now: number;
   readonly settled: boolean;
@@ -50,9 +49,12 @@ interface Cluster extends Store, Asked {
   advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
 
+/** A story, as far as it is known. */
+export type Foresight = Pick<Lookahead, 'beats' | 'changes' | 'endsAt' | 'now' | 'goOn'>;
+
 /** Runs a copy of a cluster ahead, and makes a story of what will happen. */
 export class Lookahead {
-  private readonly cluster: Cluster;
+  private readonly cluster: StoryCopy;
   private readonly telling: Telling;
   private readonly witness: Witness;
   private readonly causes: Causes;
@@ -60,7 +62,7 @@ export class Lookahead {
   private readonly scene: StoryContext;
   private readonly periodicWork: PeriodicWork;
   private readonly outline: Outline | undefined;
-  private readonly needs: Needs | undefined;
+  private readonly mountedFiles: MountedFiles;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
@@ -74,17 +76,12 @@ export class Lookahead {
   private readonly rung = new Set<string>();
   /** The moments at which something happens, told or not. A step's sentence is sure to hold only until the next one. */
   readonly changes: number[] = [];
-  /** Those at which something happens to a pod of the user's. */
-  private readonly podChanges: number[] = [];
   end: End | undefined;
   /** Since when nothing was left to happen, but for heartbeats. */
   private settledAt: number | undefined;
 
-  /**
-   * Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. With the `answer`
-   * to what has just been done, the main steps are those that it needs.
-   */
-  constructor(copy: Cluster, telling: Telling, limit = Number.POSITIVE_INFINITY, answer?: Answer) {
+  /** Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. */
+  constructor(copy: StoryCopy, telling: Telling, limit = Number.POSITIVE_INFINITY) {
     this.cluster = copy;
     this.telling = telling;
     this.limit = limit;
@@ -97,8 +94,8 @@ export class Lookahead {
     const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
     this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
     this.requests = new RequestWatch(copy);
-    this.needs = answer && new Needs(answer);
-    this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished, this.needs);
+    this.mountedFiles = new MountedFiles(this.scene);
+    this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished);
     this.periodicWork = new PeriodicWork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
   }
@@ -107,11 +104,12 @@ export class Lookahead {
   get endsAt(): number {
     const told = Math.max(this.beats.at(-1)?.to ?? this.newsAt, this.teller.untoldUntil);
     const { settledAt = told } = this;
-    const end = settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
-    // The last step stays true while no pod changes, so it also takes the time that the answer still needs.
-    const { decidedAt = end } = this.needs ?? {};
-    const isQuiet = decidedAt <= this.now && !this.podChanges.some((at) => at > end && at <= decidedAt);
-    return isQuiet ? Math.max(end, decidedAt) : end;
+    return settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
+  }
+
+  /** Whether it also tells what an earlier action or fault has left unfinished. */
+  get hasOverlap(): boolean {
+    return this.outline?.hasOverlap === true;
   }
 
   /** How far it has looked. */
@@ -132,13 +130,13 @@ export class Lookahead {
     return this.end !== undefined;
   }
 
-  /** Whether the story ends with this message. */
-  private see(message: Message): boolean {
+  /** For whoever advances the copy in place of `goOn`. Says whether the story ends with this message. */
+  see(message: Message): boolean {
     this.scene.record(message);
     for (const act of this.witness.acts()) this.take(act);
     for (const happening of this.witness.of(message)) this.take(this.causes.trace(happening));
-    const deed = this.needs?.deedIn(message);
-    if (deed !== undefined) this.take(deed);
+    const update = this.mountedFiles.updateIn(message);
+    if (update !== undefined) this.take(update);
     if (this.telling === 'messages' && isFlight(message)) {
       this.teller.tellMessage(message);
       this.hasNews();
@@ -156,35 +154,30 @@ export class Lookahead {
   }
 
   private take(happening: Happening): void {
-    const { what, at, message, key = '', object } = happening;
+    const { what, at, message, key = '' } = happening;
     // The page shows a write when etcd has committed it, which is before it reports it.
     if (what === 'requests') this.changes.push(this.requests.changedAt);
     else if (what !== 'event' && !this.scene.isOfCrashLoop(happening))
       this.changes.push(message.body.type === 'watchResponse' ? message.sentAt : at);
-    if (this.needs && key.startsWith('Pod/') && !this.scene.isClustersOwn(key, object)) this.podChanges.push(at);
     if (what === 'fault' || what === 'healed') this.hasFaults = true;
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
     this.periodicWork.note(happening);
+    this.mountedFiles.note(happening);
     this.outline?.note(happening);
     if (this.telling === 'messages') return;
     if (what === 'pod-ending' || what === 'pod-gone') this.grouper.closeStartOf(key);
     const topic = this.topicOf(happening);
     if (topic === undefined) return;
-    this.needs?.noteSeen(happening);
     this.grouper.add(topic, happening, gapMsOf(happening, topic), isAftermath(happening, topic));
   }
 
   private topicOf(happening: Happening): Topic | undefined {
     const { scene, grouper } = this;
     const thread = THREADS.find((one) => one.takes(happening, scene));
-    const inDetail = (): Topic | undefined => thread ?? partsTopic(happening, scene, grouper);
-    if (this.telling !== 'gist') return inDetail();
-    // The answer says that such a pod is gone, so the story has to get that far.
-    if (this.needs && thread === undefined && isGoneForGood(happening, scene)) return 'gone';
-    const main = thread?.isDetail ? undefined : (thread ?? mainTopic(happening, scene, grouper));
-    return main ?? (this.needs?.awaits(happening) ? inDetail() : undefined);
+    if (this.telling !== 'gist') return thread ?? partsTopic(happening, scene, grouper);
+    return thread?.isDetail ? undefined : (thread ?? mainTopic(happening, scene, grouper));
   }
 
   private tellComplete(now: number): void {
@@ -201,7 +194,6 @@ export class Lookahead {
     const { cluster } = this;
     if (cluster.nextFaultAt !== undefined) return undefined;
     if (now < this.askAgainAt) return undefined;
-    if (this.needs && now <= Math.max(this.needs.doneAt, this.needs.decidedAt)) return undefined;
     const quietMs = now - this.newsAt;
     if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
     if (this.periodicWork.isAllThatIsLeft(quietMs)) return 'settled';
@@ -252,7 +244,7 @@ export class Lookahead {
     const now = this.settledAt ?? this.cluster.now;
     this.tellComplete(Number.POSITIVE_INFINITY);
     const last: BeatFact | undefined =
-      end === 'retries' && !this.teller.hasLeftOutRoutine
+      end === 'retries'
         ? { say: 'only-retries' }
         : this.beats.length === 0 && !this.isTyped
           ? { say: 'nothing-changed' }
@@ -261,8 +253,8 @@ export class Lookahead {
     this.teller.end(last, end === 'retries' ? undefined : now, isCutShort);
     const { changes, endsAt, cluster } = this;
     // These endings sum up the retries that follow them.
-    if (/^(only-retries|app-stuck)$/.test(this.beats.at(-1)?.fact.say ?? ''))
-      while ((changes.at(-1) ?? 0) > endsAt) changes.pop();
+    const ending = this.beats.at(-1)?.fact.say;
+    if (ending === 'only-retries' || ending === 'app-stuck') while ((changes.at(-1) ?? 0) > endsAt) changes.pop();
     if (cluster.isTypedIn || this.periodicWork.exists) changes.push(cluster.now + ROUND_MS);
   }
 }

@@ -52,6 +52,7 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
   const { what, key = '', actor, by } = happening;
   if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   if (startsInVain(happening, scene)) return undefined;
+  if (goesWithOwner(happening, scene)) return 'others';
   switch (what) {
     case 'desired-state-stored':
       // As one change, the two would cancel out, and what controllers did in between would have no cause.
@@ -73,6 +74,7 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
       return LEADING.has(componentOf(by)) || scene.isBroken(by) ? 'started' : undefined;
   }
   if (scene.isClustersOwn(key, happening.object ?? happening.before)) return undefined;
+  if (isGoneForGood(happening, scene)) return 'gone';
   switch (what) {
     case 'pod-made':
       // The next round of a rollout can begin within milliseconds of a container's start.
@@ -101,11 +103,18 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
 }
 
 /** Whether it is the end of a pod that a person has deleted, and that nothing replaces. */
-export const isGoneForGood = ({ what, key, before }: Happening, scene: StoryContext): boolean =>
+const isGoneForGood = ({ what, key, before }: Happening, scene: StoryContext): boolean =>
   what === 'pod-gone' &&
   before !== undefined &&
   controllerOf(before) === undefined &&
   scene.written.some((write) => write.key === key && write.object?.metadata.deletionTimestamp !== undefined);
+
+/** Whether the garbage collector deletes it, because a person has deleted its owner. Pods have steps of their own. */
+function goesWithOwner({ actor, before, object }: Happening, scene: StoryContext): boolean {
+  if (actor !== 'generic-garbage-collector' || before === undefined || before.kind === 'Pod' || object) return false;
+  const owner = controllerOf(before)?.uid;
+  return owner !== undefined && scene.written.some((write) => write.before?.metadata.uid === owner);
+}
 
 /** Whether a kubelet goes on starting a pod that is already being deleted. */
 function startsInVain({ what, key = '', host, object }: Happening, scene: StoryContext): boolean {

@@ -41,6 +41,8 @@ const WATCH = { leastMs: 2_500, requests: 12, mostMs: 10_000 } as const;
 const MISSED_FAILURES = 11.5;
 /** So long after a failure, it is worth looking whether that was the last. */
 const QUIET_MS = 500;
+/** A request that begins to hang changes no total. Looking for those is costly, so it is done only this often. */
+const HANGING_MS = 100;
 /** Of more pods than these some may not have been asked lately, so that their number is not known. */
 const FEW_PODS = 6;
 
@@ -112,6 +114,8 @@ export class RequestWatch {
   private servedAt: number | undefined;
   /** How many have failed since that began. A lost request may still be answered, so the total can fall meanwhile. */
   private failures = 0;
+  /** The last sample that was really taken, and the sum of the totals then. */
+  private taken: { readonly sample: Sample; readonly ended: number } | undefined;
 
   constructor(cluster: Asked) {
     this.cluster = cluster;
@@ -252,11 +256,17 @@ export class RequestWatch {
   }
 
   private sample(): Sample {
-    const { cluster, withoutSender } = this;
+    const { cluster, withoutSender, taken } = this;
+    const own = cluster.usersTotal();
+    const ended = own.answered + unservedOf(own);
+    if (taken?.ended === ended && cluster.now < taken.sample.at + HANGING_MS)
+      return { ...taken.sample, at: cluster.now };
     const total = cluster.shownTotal();
     const unsent = withoutSender.length > 0 ? unservedOf(cluster.shownTotal(withoutSender)) : 0;
     const unanswered = unservedOf(total) - unsent;
-    return { at: cluster.now, requests: total.answered + unanswered, unanswered };
+    const sample = { at: cluster.now, requests: total.answered + unanswered, unanswered };
+    this.taken = { sample, ended };
+    return sample;
   }
 
   private changed(since: Sample, now: Sample): BeatFact | undefined {

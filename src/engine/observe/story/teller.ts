@@ -16,7 +16,6 @@ import { Flights } from './flights.ts';
 import { actionOf, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
 import { appsOf, distinct } from './lists.ts';
-import type { Needs } from './needs.ts';
 import type { Outline } from './outline.ts';
 import { rolloutDone } from './replicas.ts';
 import type { RequestWatch } from './requests.ts';
@@ -56,8 +55,6 @@ export class Teller {
   private readonly said = new Map<string, number | undefined>();
   /** Whether something that had failed has only failed again since the last news. */
   hasFailures = false;
-  /** Whether it has left out news that the answer does not need. It then cannot say that nothing new happens. */
-  hasLeftOutRoutine = false;
   private again: Group<Topic>[] = [];
   /** News that the outline has left out since the last step. */
   private untold: Group<Topic>[] = [];
@@ -68,7 +65,6 @@ export class Teller {
   private readonly kernel: Kernel;
   private readonly requests: RequestWatch;
   private readonly outline: Outline | undefined;
-  private readonly needs: Needs | undefined;
   private readonly isInFull: boolean;
 
   /** Without an outline every part is told, and answers are shown too. */
@@ -78,9 +74,7 @@ export class Teller {
     requests: RequestWatch,
     outline: Outline | undefined,
     unfinished: readonly App[],
-    needs: Needs | undefined,
   ) {
-    this.needs = needs;
     this.requests = requests;
     this.kernel = kernel;
     this.outline = outline;
@@ -102,17 +96,10 @@ export class Teller {
     const fact = factOf(group, this.scene);
     if (fact === undefined) return false;
     this.remember(fact, group);
-    const isNeeded = this.needs?.lacks(group) === true;
-    const isNews = this.isNews(fact, group) || isNeeded;
-    // The answer is to the last action only, and says nothing of what an earlier one has left unfinished.
-    if (!isNeeded && !this.outline?.hasOverlap && this.needs?.isBeside(group)) {
-      this.hasLeftOutRoutine = true;
-      return isNews;
-    }
+    const isNews = this.isNews(fact, group);
     const hadPlan = this.outline?.apps !== undefined;
-    const edited =
+    const said =
       isNews || hadPlan ? (this.outline ? this.outline.edit(fact, group, this.beats.length) : fact) : undefined;
-    const said = edited ?? (isNeeded ? fact : undefined);
     const hasPlan = this.outline?.apps !== undefined;
     if (said === undefined || !(isNews || hasPlan)) {
       if (hasPlan && isNews) this.untold.push(group);
@@ -318,7 +305,6 @@ export class Teller {
 
   private add(fact: BeatFact, groups: readonly Group<Topic>[], end = this.until): void {
     const happenings = groups.flatMap(({ list }) => list);
-    this.needs?.noteTold(happenings);
     const from = this.until;
     const to = Math.max(end, this.endOf(groups));
     this.scene.showAt(to);

@@ -1,6 +1,7 @@
 import type { News } from '../../../classroom/wire.ts';
 import { type LeaderPosition, SAMPLE_MS } from '../../../model/protocol/lead.ts';
 import { ClassActs } from '../../features/share/class-acts.ts';
+import { answerStore } from '../../session/narration/answer.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { sceneNow, type TeachersScreen } from './scene.ts';
@@ -28,11 +29,12 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
     const { frameNow, frameWallMs } = session.playback.getState();
     const told = toldNow(session);
     const scene = sceneNow(session);
-    const look = JSON.stringify([told, scene, session.mirror.epoch]);
+    const isAnswered = answerStore(session).getState().answer !== undefined;
+    const look = JSON.stringify([told, isAnswered, scene, session.mirror.epoch]);
     if (look === said.look && frameWallMs === said.frameWallMs) return;
     times = [...times, frameNow].slice(-SAMPLES);
     if (state !== 'looking' || (look === said.look && times.length < SAMPLES)) return;
-    const lead = { times: times.splice(0), told };
+    const lead = { times: times.splice(0), told, isAnswered };
     said = { look, frameWallMs };
     state = 'asking';
     const acts = await forClass.next().catch((error: Error) => {

@@ -6,7 +6,7 @@ import type { Said } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
-import { answerStore } from '../../session/narration/answer.ts';
+import { answerStore, wantAnswers } from '../../session/narration/answer.ts';
 import { progressIn, saidIn, type Voices } from '../../session/narration/moment.ts';
 import { perSession } from '../../session/per-session.ts';
 import { useHealth, useMirror, usePlayback, usePreferences, useView } from '../../session/selectors.ts';
@@ -77,6 +77,10 @@ function useAnswerInView(isWanted: boolean): string {
   const session = useSession();
   const hasActed = useMirror('marks', ({ marks }) => marks.length > 0);
   const isSecret = useStore(diagnosisStore(session), (state) => state.isSecret);
+  useEffect(() => {
+    if (!isWanted || isSecret) return;
+    return wantAnswers(session);
+  }, [session, isWanted, isSecret]);
   useEffect(() => {
     if (!isWanted || !hasActed || isSecret) return;
     const following = import('../../session/narration/follow-answers.ts').then(({ followAnswers }) =>

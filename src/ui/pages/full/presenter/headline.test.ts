@@ -89,6 +89,7 @@ async function leave(lesson: string, stop: string, phase?: 'reached'): Promise<v
   await done(goTo(session, index, phase));
   await done(beginDetour(session));
   followDiagnosis(session);
+  session.source.answers?.(true);
   followAnswers(session);
 }
 

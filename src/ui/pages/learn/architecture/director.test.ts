@@ -11,6 +11,7 @@ import { openEngine } from '../../../../worker/open.ts';
 import { isAtEnd, lessonStore } from '../../../lessons/player/store.ts';
 import { attemptAll } from '../../../session/cluster.ts';
 import { createSession } from '../../../session/create-session.ts';
+import { answerStore } from '../../../session/narration/answer.ts';
 import { linesOf } from '../../../session/narration/answer-lines.ts';
 import { Director, sentenceOfDemo } from './director.ts';
 
@@ -41,10 +42,11 @@ async function step(way: 'next' | 'previous'): Promise<string | undefined> {
 }
 
 async function answer(): Promise<string> {
-  for (;;) {
-    const reply = await session.source.query({ ask: 'lastAnswer' });
-    if (reply?.isDone) return (reply.answer ? linesOf(reply.answer) : []).map(({ text }) => text).join(' ');
-  }
+  session.source.answers?.(true);
+  const found = await vi.waitUntil(() => answerStore(session).getState().standing?.answer, { timeout: 100_000 });
+  return linesOf(found)
+    .map(({ text }) => text)
+    .join(' ');
 }
 
 test.each(
