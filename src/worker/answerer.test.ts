@@ -61,17 +61,22 @@ describe('the answer to the last action', () => {
     host.send({ type: 'runUntilIdle' });
     host.pass();
     expect(factsIn(host)?.map(({ say }) => say)).toContain('rollout-stalls');
-    expect(host.now - began).toBeLessThan(60_000);
+    expect(host.now - began, host.beats.map(({ fact }) => fact.say).join()).toBeLessThan(60_000);
     expect(host.standing.answer?.clauses.filter(({ at }) => at > host.now)).toEqual([]);
   });
 
-  it.each<Act>([CORDON, typing('kubectl cordon kind-worker')])('ends with the next change: $act', (act) => {
+  it('ends with the next click', () => {
+    const host = withApp();
+    host.input(CORDON);
+    expect(host.standing.answer).toBeUndefined();
+  });
+
+  it('ends with a command that changes something, before the new answer is known', () => {
     const host = withApp();
     const from = host.said.length;
-    host.input(act);
+    host.input(typing('docker stop kind-worker'));
     host.pass(500);
-    expect(answersSince(host, from)[0]).toBeUndefined();
-    expect(factsIn(host)).toMatchObject([{ say: 'node-closed', node: 'kind-worker' }]);
+    expect(answersSince(host, from).slice(0, 2).map(Boolean)).toEqual([false, true]);
   });
 
   it('stands through a command that only reads, without a blink', () => {

@@ -1,12 +1,20 @@
 /** One run of an action in a copy of the cluster, from which both its story and its answer are derived. */
 import type { Answer } from '../../model/protocol/answer.ts';
-import { AFTERWORDS, type Beat } from '../../model/protocol/story.ts';
+import { AFTERWORDS, type Beat, ENDINGS } from '../../model/protocol/story.ts';
 import { stopIfPartMissed } from '../kernel/parts.ts';
 import type { AnswerWork, Audience, Onlooker } from './answer/answer.ts';
 import { type Foresight, Lookahead, type StoryCopy } from './story/lookahead.ts';
 
-/** Components do these again and again for as long as a fault lasts. They are worth a step only if it leads somewhere. */
-const ROUTINE: ReadonlySet<Beat['fact']['say']> = new Set(['parts-ended', 'parts-started', 'cut-off']);
+/**
+ * Steps that a story does not end on. Components do `routine` things again and again while a fault lasts, and they matter
+ * only if they lead to the answer. A `deadline` changes no pod, and the answer tells of it without the wait.
+ */
+const IDLE: Readonly<Partial<Record<Beat['fact']['say'], 'routine' | 'deadline'>>> = {
+  'parts-ended': 'routine',
+  'parts-started': 'routine',
+  'cut-off': 'routine',
+  'rollout-stuck': 'deadline',
+};
 /** An answer dates a write when etcd commits it, and a story when etcd reports it. */
 const REPORTED_MS = 5;
 const MESSAGES_AT_ONCE = 50;
@@ -145,27 +153,29 @@ export class Consequences implements Foresight {
   private collect(story: Lookahead | undefined): void {
     if (story === undefined || this.isWhole) return;
     const { beats, end } = story;
-    const doubtful = story.hasOverlap || this.failure ? -1 : routineEndOf(beats);
-    const isFinal = end !== undefined && (doubtful < 0 || this.answer !== undefined);
-    const idle = isFinal && this.answer && doubtful >= 0 ? idleEndOf(beats, doubtful, this.answer) : doubtful;
-    const length = idle < 0 ? beats.length : idle;
+    const { answer, failure } = this;
+    const idle = failure ? [] : idleEndOf(story);
+    const isFinal = end !== undefined && (idle.length === 0 || answer !== undefined);
+    const length = idle.find((place) => !(answer && leadsTo(answer, beats[place] as Beat))) ?? beats.length;
     if (length > this.beats.length) this.beats = beats.slice(0, length);
     // A story's end takes back the changes that its last step sums up.
     if (isFinal) this.changes.length = 0;
     for (const at of story.changes.slice(this.changes.length)) this.changes.push(at);
-    if (isFinal) this.end = idle < 0 ? story.endsAt : this.endsAt;
+    if (isFinal) this.end = length === beats.length ? story.endsAt : this.endsAt;
   }
 }
 
-/** Where the routine steps begin that nothing but afterwords follows, or -1. */
-function routineEndOf(beats: readonly Beat[]): number {
-  const last = beats.findLastIndex(({ fact }) => !ROUTINE.has(fact.say) && !AFTERWORDS.has(fact.say));
-  return beats.findIndex(({ fact }, place) => place > last && ROUTINE.has(fact.say));
+/** The places of the idle steps that nothing but a summary follows. */
+function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {
+  // The answer is to the last action only, and says nothing of what an earlier one has left unfinished.
+  const isIdle = ({ fact }: Beat): boolean => IDLE[fact.say] === 'deadline' || (fact.say in IDLE && !hasOverlap);
+  const last = beats.findLastIndex((beat) => !isIdle(beat) && !sumsUp(beat));
+  return beats.flatMap((beat, place) => (place > last && isIdle(beat) ? place : []));
 }
 
-/** Where those of them begin that come after all that the answer says, or -1. */
-function idleEndOf(beats: readonly Beat[], first: number, answer: Answer): number {
-  const lastAt = Math.max(answer.from, ...answer.clauses.map(({ at }) => at)) + REPORTED_MS;
-  const begins = ({ from, laterMs = 0, messages }: Beat): number => Math.max(from + laterMs, messages[0]?.sentAt ?? 0);
-  return beats.findIndex((beat, place) => place >= first && ROUTINE.has(beat.fact.say) && begins(beat) > lastAt);
+const sumsUp = ({ fact }: Beat): boolean => AFTERWORDS.has(fact.say) || ENDINGS.has(fact.say);
+
+function leadsTo({ from: first, clauses }: Answer, { fact, from, laterMs = 0, messages }: Beat): boolean {
+  const begins = Math.max(from + laterMs, messages[0]?.sentAt ?? 0);
+  return IDLE[fact.say] === 'routine' && begins <= Math.max(first, ...clauses.map(({ at }) => at)) + REPORTED_MS;
 }

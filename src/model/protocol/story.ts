@@ -101,3 +101,6 @@ export const AFTERWORDS: ReadonlySet<Beat['fact']['say']> = new Set([
   'only-retries',
   'nothing-changed',
 ]);
+
+/** These steps sum up what stands in the way. The diagnosis follows that to its cause. */
+export const ENDINGS: ReadonlySet<Beat['fact']['say']> = new Set(['app-stuck', 'calls-broken', 'only-retries']);

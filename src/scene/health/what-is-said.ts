@@ -5,7 +5,7 @@
 import type { Caption, HealthLine } from '../../model/cluster.ts';
 import type { Answer, Clause } from '../../model/protocol/answer.ts';
 import type { Diagnosis, Finding } from '../../model/protocol/diagnosis.ts';
-import type { Beat } from '../../model/protocol/story.ts';
+import { type Beat, ENDINGS } from '../../model/protocol/story.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import type { Situation } from '../kit/scene.ts';
@@ -184,9 +184,6 @@ function givesWayToAnswer({ fact }: Beat, said: Said, { answer }: Moment): boole
   if (answer?.precedesStory || (fact.say === 'requests-counted' && fact.unanswered === 0)) return true;
   return said.voice === 'finding' && answer?.findings.includes(said.finding.id) === true;
 }
-
-/** These steps sum up what stands in the way. The diagnosis follows that to its cause. */
-export const ENDINGS: ReadonlySet<Beat['fact']['say']> = new Set(['app-stuck', 'calls-broken', 'only-retries']);
 
 /** These steps begin with a state, which is not true while they move. Others tell of an action. */
 const RESULTS: ReadonlySet<Beat['fact']['say']> = new Set([

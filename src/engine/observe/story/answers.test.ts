@@ -56,12 +56,12 @@ it.each([
 
 it.each([
   ['the API server stops', /exit|have started/],
-  ['the ReplicaSet is scaled', /scheduler/],
+  ['the new image does not exist', /deadline|stuck/],
   ['a container crashes', /exits.*exits/s],
 ])('has no idle step when %s', (ask, step) => expect(toldOf(asked(ask)).story).not.toMatch(step));
 
-it.each(['a dead node comes back', 'a StatefulSet’s node dies'])('ends when the answer is true, if %s', (ask) => {
-  const { answer, look } = toldOf(asked(ask));
+it('ends when the answer is true, if that takes only a few seconds more', () => {
+  const { answer, look } = toldOf(asked('a dead node comes back'));
   const decisive = answer.clauses.filter(({ weight }) => weight === 'decisive');
   expect(look.endsAt).toBeGreaterThanOrEqual(Math.max(...decisive.map(({ at }) => at)));
 });

@@ -68,6 +68,8 @@ export class Lookahead {
   private readonly limit: number;
   /** When something happened that had not happened before. */
   private newsAt: number;
+  /** A node's taints follow its readiness by a few seconds. */
+  private taintedAt = 0;
   private hasFaults = false;
   /** An eviction was refused: kubectl drain waits, and asks again. */
   private isEvicting = false;
@@ -104,7 +106,7 @@ export class Lookahead {
   get endsAt(): number {
     const told = Math.max(this.beats.at(-1)?.to ?? this.newsAt, this.teller.untoldUntil);
     const { settledAt = told } = this;
-    return settledAt > told && settledAt - told <= TAIL_MS ? settledAt : told;
+    return Math.max(told, ...[settledAt, this.taintedAt].filter((at) => at - told <= TAIL_MS));
   }
 
   /** Whether it also tells what an earlier action or fault has left unfinished. */
@@ -160,6 +162,7 @@ export class Lookahead {
     else if (what !== 'event' && !this.scene.isOfCrashLoop(happening))
       this.changes.push(message.body.type === 'watchResponse' ? message.sentAt : at);
     if (what === 'fault' || what === 'healed') this.hasFaults = true;
+    if (what === 'node-tainted') this.taintedAt = at;
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);

@@ -1,9 +1,8 @@
 /** Collects what could be said about the moment that a session shows, and has one of it chosen. */
 
-import { AFTERWORDS, type Beat, LATE_STEP_MS } from '../../../model/protocol/story.ts';
+import { AFTERWORDS, type Beat, ENDINGS, LATE_STEP_MS } from '../../../model/protocol/story.ts';
 import {
   type Answered,
-  ENDINGS,
   type Moment,
   type Progress,
   progressOf,
