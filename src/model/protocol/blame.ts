@@ -1,4 +1,5 @@
 /** What experiments have shown about the findings of a diagnosis: which change is to blame, and for which symptom. */
+import { says } from '../../words/says.ts';
 import { type Change, type Finding, inOrderOfHarm, isOfUsers, type Prognosis, type Symptom } from './diagnosis.ts';
 
 export interface Blame {
@@ -26,7 +27,7 @@ export const NO_BLAME: Blame = { changes: {}, merged: {}, owners: {}, hidden: []
 
 /** A workload that lacks ready pods has the same symptom, however many it lacks. */
 export const idOfSymptom = ({ of, fact }: Symptom): string =>
-  `${of} ${/^app-(short|waits|starts)$/.test(fact.say) ? 'short' : fact.say}`;
+  `${of} ${says(fact, 'app-short', 'app-waits', 'app-starts') ? 'short' : fact.say}`;
 
 /** The findings of the rules, corrected by the experiments. Whatever the blame says of other findings is ignored. */
 export function withBlame(ofRules: readonly Finding[], blame: Blame): Finding[] {

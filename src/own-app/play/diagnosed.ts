@@ -1,4 +1,5 @@
 /** A run shows when and where requests were lost. The engine's diagnosis says why a pod is stuck, or stays, at its end. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Cause } from '../../model/drill/rows.ts';
@@ -7,6 +8,7 @@ import { isForLackOfRoom } from '../../model/machines/node-refusals.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Finding } from '../../model/protocol/diagnosis.ts';
 import type { FindingFact } from '../../words/facts.ts';
+import { says } from '../../words/says.ts';
 
 const FIELDS: Readonly<Partial<Record<FindingFact['say'], Cause['field']>>> = {
   'kept-apart': 'podAntiAffinity',
@@ -21,13 +23,31 @@ const FIELDS: Readonly<Partial<Record<FindingFact['say'], Cause['field']>>> = {
 const fieldIn = (facts: readonly FindingFact[]): Cause['field'] =>
   facts.map((fact) => (fact.say === 'confined-by' ? fact.field : FIELDS[fact.say])).find(Boolean);
 
+const OF_VOLUMES = [
+  'volume-without-node',
+  'volume-confined',
+  'volume-pinned',
+  'volume-unfit',
+  'volume-taken',
+  'volume-released',
+  'volume-name-unknown',
+  'volume-unmounted',
+  'volume-of-other-user',
+  'claim-ending',
+  'claim-without-volume',
+  'claim-held',
+  'claim-in-use',
+  'claim-has-modes',
+  'class-missing',
+] as const;
+
 const isOfVolume = (fact: FindingFact): boolean =>
-  /^(volume-|claim-|class-missing)/.test(fact.say) ||
+  says(fact, ...OF_VOLUMES) ||
   (fact.say === 'reference-missing' && fact.kind.endsWith('Claim')) ||
   (fact.say === 'fits-nowhere' && fact.refusals.some(({ because }) => because === 'volume' || because === 'claim'));
 
 const isOfRoom = (fact: FindingFact): boolean =>
-  /^(no-room|request-too-large|room-awaited)$/.test(fact.say) ||
+  says(fact, 'no-room', 'request-too-large', 'room-awaited') ||
   (fact.say === 'fits-nowhere' && fact.refusals.some(isForLackOfRoom));
 
 const findingsOf = (cluster: SimulatedCluster, pod: Pod): readonly Finding[] =>

@@ -55,6 +55,8 @@ export interface DiagramProps {
   readonly scrollsWithPage?: boolean;
   /** Whether the band with the story's sentence stands below the picture. */
   readonly hasWords?: boolean;
+  /** How that band chooses its sentence, where no script leads. */
+  readonly words?: Pick<WordsProps, 'AtRest' | 'isScripted' | 'ignoresPicture' | 'isRead'> | undefined;
   /** False where the view is not the reader's to leave. */
   readonly hasBreadcrumb?: boolean;
   /** Whether the band says what happens while no story is told. */
@@ -76,6 +78,7 @@ export function Diagram({
   hasBreadcrumb = true,
   hasEvents,
   AtRest,
+  words,
   beside,
   perform,
   renderFollowed,
@@ -123,7 +126,9 @@ export function Diagram({
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
-      {hasWords && <Band isInert={request !== null} controls={<Controls />} AtRest={AtRest} hasEvents={hasEvents} />}
+      {hasWords && (
+        <Band isInert={request !== null} controls={<Controls />} AtRest={AtRest} hasEvents={hasEvents} {...words} />
+      )}
       {request !== null && renderFollowed(request)}
     </div>
   );

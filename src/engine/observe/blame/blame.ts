@@ -2,8 +2,10 @@
  * Blame by experiment. The recent past is played again without each of the user's actions, and then without each field of
  * the guilty one. With several causes, the same experiments show which symptom belongs to which.
  */
+
 import { type Blame, idOfSymptom, NO_BLAME } from '../../../model/protocol/blame.ts';
 import { type Finding, isOfUsers, type Repair } from '../../../model/protocol/diagnosis.ts';
+import { says } from '../../../words/says.ts';
 import type { FullDiagnosis } from '../diagnosis/findings.ts';
 import { type Step, stepsIn } from './actions.ts';
 import { changesOf } from './describe.ts';
@@ -65,7 +67,7 @@ export function* blameIn(present: Replayable, diagnosis: FullDiagnosis): Generat
 }
 
 function trafficFor(findings: readonly Finding[]): Traffic {
-  if (findings.some(({ fact }) => /overloaded|table-full/.test(fact.say))) return 'all';
+  if (findings.some(({ fact }) => says(fact, 'app-overloaded', 'dns-overloaded', 'table-full'))) return 'all';
   // Dropped requests count only at their timeout, which is too late for a sample.
   if (findings.some(({ failure }) => failure?.because === 'dropped')) return 'all';
   return findings.some(({ symptoms }) => symptoms.some(isOfUsers)) ? 'sample' : 'none';

@@ -1,6 +1,8 @@
 /** Compares what is wrong at the end of an experiment with what is wrong in the real cluster. */
+
 import { idOfSymptom } from '../../../model/protocol/blame.ts';
 import type { Finding, Symptom } from '../../../model/protocol/diagnosis.ts';
+import { says } from '../../../words/says.ts';
 import type { Result } from './replay.ts';
 
 /**
@@ -18,7 +20,8 @@ export const shows = (result: Result, finding: Finding): boolean =>
 
 /** It says only that requests fail or have failed, and not what has to change. */
 export const isVague = ({ isUnknown, fact }: Finding): boolean =>
-  isUnknown === true || /^(requests-|service-was-empty)/.test(fact.say);
+  isUnknown === true ||
+  says(fact, 'requests-outlive-pod', 'requests-get-error', 'requests-fail', 'requests-recover', 'service-was-empty');
 
 /** Findings that last, that the real cluster does not have, and from which the same things or the `edited` ones suffer. */
 export function successorsOf(

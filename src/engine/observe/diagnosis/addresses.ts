@@ -1,4 +1,5 @@
 /** Users who call an address that leads to no app. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
@@ -8,6 +9,7 @@ import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { isProxy } from '../../../model/network/routes.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
+import { says } from '../../../words/says.ts';
 import { type Cause, nameOf, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import type { Evidence } from './failed-calls.ts';
@@ -51,7 +53,11 @@ function ofIgnoredRoute({ exam, observations }: Evidence, host: string, path: st
     .map(keyIn);
   return observations
     .map(({ cause }) => cause)
-    .filter(({ fact }) => (fact.say === 'route-flawed' ? fact.kind !== 'Secret' : fact.say.startsWith('ingress-')))
+    .filter(({ fact }) =>
+      fact.say === 'route-flawed'
+        ? fact.kind !== 'Secret'
+        : says(fact, 'ingress-without-class', 'ingress-of-other-class', 'ingress-annotated'),
+    )
     .find(({ subject }) => fitting.includes(subject));
 }
 

@@ -1,9 +1,11 @@
 /** The Service that a container could not reach before it failed. What is wrong with that is the real cause. */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import { callsOf } from '../../../model/apps/app-map.ts';
 import { brokenAmong } from '../../../model/apps/broken-calls.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { says } from '../../../words/says.ts';
 import { serviceNamedBy } from './call-graph.ts';
 import { type Cause, nameOf, reachedThrough, withDetails } from './cause.ts';
 import { type Patient, runOf, serverBehind, specOf } from './container-run.ts';
@@ -21,7 +23,7 @@ interface Address {
 export function withFailedCall(patient: Patient, cause: Cause): Cause {
   const { exam, pod, workload } = patient;
   const { fact, details = [] } = cause;
-  if (!/^(container-exits|init-waits|init-stuck|probe-fails)$/.test(fact.say) || !('container' in fact)) return cause;
+  if (!says(fact, 'container-exits', 'init-waits', 'init-stuck', 'probe-fails') || !('container' in fact)) return cause;
   const ofOwnPod = whyPodWaitsForItself(patient, cause, fact.container);
   if (ofOwnPod) return ofOwnPod;
   const from = keyIn(workload);
@@ -30,7 +32,7 @@ export function withFailedCall(patient: Patient, cause: Cause): Cause {
     return { ...cause, needs: { from, service: serviceNamedBy(exam, script), failure: script.failure } };
   const line = details.flatMap((one) => (one.say === 'log-says' ? one.line : [])).join(' ');
   const words = line.split(/[^\w.-]+/);
-  const isSilent = fact.say !== 'probe-fails' && details.every(({ say }) => /^(log-says|runs-command)$/.test(say));
+  const isSilent = fact.say !== 'probe-fails' && details.every((one) => says(one, 'log-says', 'runs-command'));
   const address =
     addressInComplaint(patient, line) ??
     callsOf(exam.store, workload).find(({ host }) => words.includes(host)) ??

@@ -6,6 +6,7 @@ import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Failure, SlowedBy } from '../../../model/views/users.ts';
+import { says } from '../../../words/says.ts';
 import { timeOf } from '../../api/time.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { CallGraph } from './call-graph.ts';
@@ -35,7 +36,7 @@ export interface Evidence {
 }
 
 /** While a Service has ready pods, only these troubles of its workload lose requests. */
-const LOSES_REQUESTS = /^(container-exits|container-out-of-memory|probe-fails)$/;
+const LOSES_REQUESTS = ['container-exits', 'container-out-of-memory', 'probe-fails'] as const;
 
 const ROUTE = /^(Ingress|HTTPRoute)\//;
 
@@ -196,7 +197,7 @@ function ofCalled(
   const ofPods = observations.filter(({ at = '', calling, cause, symptom }) => {
     if (calling !== undefined || !graph.behind(service).includes(at)) return false;
     if (!hasPods || symptom?.fact.say === 'app-unpowered') return true;
-    return symptom?.fact.say !== 'app-changes' && LOSES_REQUESTS.test(cause.fact.say);
+    return symptom?.fact.say !== 'app-changes' && says(cause.fact, ...LOSES_REQUESTS);
   });
   const behind = ofPods.map(({ at = '', cause }) => reachedThrough(cause, at));
   const certain = ofCall.filter(({ needs }) => needs === undefined);

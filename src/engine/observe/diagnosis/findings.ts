@@ -16,6 +16,7 @@ import {
   type Repair,
 } from '../../../model/protocol/diagnosis.ts';
 import type { FindingFact } from '../../../words/facts.ts';
+import { says } from '../../../words/says.ts';
 import { observeAutoscalers } from './autoscalers.ts';
 import { observeBudgets, whyPodStays } from './budgets.ts';
 import { CallGraph } from './call-graph.ts';
@@ -132,7 +133,23 @@ function findingOf(id: string, same: readonly Observation[], graph: () => CallGr
 }
 
 /** One example of each kind of evidence is enough, but every refused object and every error of an operator counts. */
-const detailId = (fact: FindingFact): string => (/refused|operator/.test(fact.say) ? JSON.stringify(fact) : fact.say);
+const detailId = (fact: FindingFact): string =>
+  says(
+    fact,
+    'pods-refused',
+    'login-refused',
+    'app-refused',
+    'object-refused',
+    'objects-refused',
+    'cloud-refused',
+    'operator-held',
+    'operator-stuck',
+    'operator-denied',
+    'operator-outdated',
+    'operator-logs',
+  )
+    ? JSON.stringify(fact)
+    : fact.say;
 
 function distinct<T>(items: readonly T[], idOfItem: (item: T) => string): T[] {
   return [...groupBy(items, idOfItem).values()].map(([first]) => first as T);

@@ -1,10 +1,12 @@
 /** What is wrong with a Job, or with the newest one of a CronJob. */
+
 import type { Job, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { kindsWhere } from '../../../model/objects/kinds.ts';
 import type { FindingFact } from '../../../words/facts.ts';
+import { says } from '../../../words/says.ts';
 import { timeOf } from '../../api/time.ts';
 import { whyPodsAreMissing } from './admission.ts';
 import { type Cause, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
@@ -42,7 +44,7 @@ export function observeJob(exam: Examination, workload: KubernetesObject): Obser
   }
   const symptom = { of: at, fact: { say: 'job-waits', job: nameOf(at) } } as const;
   return whyItWaits(exam, workload, job, active.length > 0 ? active : failed, active.length > 0)
-    .filter(({ fact, needs }) => !/^init-(waits|stuck)$/.test(fact.say) || (needs && !exam.object(needs.service)))
+    .filter(({ fact, needs }) => !says(fact, 'init-waits', 'init-stuck') || (needs && !exam.object(needs.service)))
     .map((cause) => ({ at, symptom, harm: 'waits', cause }));
 }
 

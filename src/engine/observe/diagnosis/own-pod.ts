@@ -1,8 +1,10 @@
 /** Containers that wait for something that cannot answer before their own pod is ready, or that is not in their pod. */
+
 import type { Service, StatefulSet } from '../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { says } from '../../../words/says.ts';
 import { type Cause, nameOf, titleOf } from './cause.ts';
 import { type Patient, runOf, specOf } from './container-run.ts';
 import { connectionErrorsOf } from './logs.ts';
@@ -22,7 +24,8 @@ export function whyPodWaitsForItself(patient: Patient, cause: Cause, container: 
   if (ofLocalhost) return ofLocalhost;
   const run = runOf(patient, container, cause.fact.say === 'container-exits' ? 'EXITED' : 'RUNNING');
   const failed = [script?.spec.to ?? '', ...(run ? connectionErrorsOf(run.runtime, run.row, exam.kernel.now) : [])];
-  const isSilent = /^init-/.test(cause.fact.say) && cause.details?.some(({ say }) => say === 'runs-command') === true;
+  const isSilent =
+    says(cause.fact, 'init-waits', 'init-stuck') && cause.details?.some(({ say }) => say === 'runs-command') === true;
   const { command = [], args = [] } = (isSilent && specOf(pod, container)) || {};
   const wordsIn = (texts: readonly string[]): string[] => texts.flatMap((text) => text.split(/[^\w.-]+/));
   const deadlocks = [

@@ -1,4 +1,5 @@
 /** Plays the future in copies of a cluster: once with nobody's help, and once for each repair that is worth trying. */
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
@@ -11,6 +12,7 @@ import {
   type Prognosis,
   type Repair,
 } from '../../../model/protocol/diagnosis.ts';
+import { says } from '../../../words/says.ts';
 import type { ActTarget } from '../../inputs/acts/act-target.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -95,7 +97,7 @@ export function* obviousRepairOf(
 const needsUsers = ({ symptoms, fact }: Finding): boolean =>
   symptoms.length > 0
     ? symptoms.every(isOfUsers) && fact.say !== 'fault-begun'
-    : /table-full|dns-overloaded/.test(fact.say);
+    : says(fact, 'table-full', 'dns-overloaded');
 
 /** Requests cost far more than everything else, so the users stop unless a finding or an autoscaler depends on them. */
 function* copyFor(start: Copy, findings: readonly Finding[]): Generator<void, Copy> {
@@ -190,7 +192,7 @@ function recoveryOf(
   const own = needsUsers(finding) ? finding.symptoms : finding.symptoms.filter((one) => !isOfUsers(one));
   const remains = later.some(({ id }) => id === finding.id);
   if (!remains && !own.some(({ of }) => suffering.has(of))) return 'fully';
-  const ofApps = own.filter(({ fact }) => /^app-(short|waits|unpowered)$/.test(fact.say));
+  const ofApps = own.filter(({ fact }) => says(fact, 'app-short', 'app-waits', 'app-unpowered'));
   const isOfMachine =
     finding.fact.say === 'fault-begun' || !finding.subject.includes('/') || finding.subject.startsWith('Node/');
   return isOfMachine && ofApps.length > 0 && !ofApps.some(({ of }) => suffering.has(of)) ? 'pods' : undefined;

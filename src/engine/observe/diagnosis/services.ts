@@ -1,4 +1,5 @@
 /** Services that lead nowhere, and calls that cannot succeed, whether or not anybody makes them just now. */
+
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { workloadsIn } from '../../../model/apps/app-map.ts';
@@ -13,6 +14,7 @@ import { podTemplateOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
 import type { Repair } from '../../../model/protocol/diagnosis.ts';
 import type { Fact, FindingFact } from '../../../words/facts.ts';
+import { says } from '../../../words/says.ts';
 import { listenersOf } from '../listeners.ts';
 import { type Cause, nameOf, type Observation, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
@@ -114,7 +116,7 @@ function ofLaterCall(exam: Examination, call: BrokenCall): Observation {
 export function withOldSetting(exam: Examination, from: string | undefined, service: string, cause: Cause): Cause {
   const caller = from === undefined ? undefined : exam.object(from);
   const old = caller && exam.calls.outdated(caller).find((call) => aliasedBy(exam.store, call.service) === service);
-  if (caller === undefined || old === undefined || !OF_ADDRESS.test(cause.fact.say)) return cause;
+  if (caller === undefined || old === undefined || !says(cause.fact, ...OF_ADDRESS)) return cause;
   const subject = keyIn(caller);
   const holder = titleOf(holderKeyOf(subject, old.source));
   return {
@@ -126,7 +128,7 @@ export function withOldSetting(exam: Examination, from: string | undefined, serv
 }
 
 /** What can be wrong with an address, rather than with the server that it leads to. */
-const OF_ADDRESS = /^(service-missing|service-lacks-port|address-leads-nowhere|call-impossible)$/;
+const OF_ADDRESS = ['service-missing', 'service-lacks-port', 'address-leads-nowhere', 'call-impossible'] as const;
 
 const holderKeyOf = (from: string, { secret, configMap = '' }: InferredCall['source']): string =>
   keyOf(secret ? 'Secret' : 'ConfigMap', splitKey(from).namespace, secret ?? configMap);

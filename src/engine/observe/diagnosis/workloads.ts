@@ -9,6 +9,7 @@ import { kindsWhere, traitsOf } from '../../../model/objects/kinds.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Harm } from '../../../model/protocol/diagnosis.ts';
 import type { Fact } from '../../../words/facts.ts';
+import { says } from '../../../words/says.ts';
 import { whyPodsAreMissing } from './admission.ts';
 import { type Cause, idOf, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
 import type { Examination } from './examination.ts';
@@ -54,7 +55,18 @@ export function observeWorkload(exam: Examination, workload: KubernetesObject): 
 
 const withoutDetailsOfPods = (cause: Cause): Cause => ({
   ...cause,
-  details: cause.details?.filter(({ say }) => !say.startsWith('pods-')),
+  details: cause.details?.filter(
+    (one) =>
+      !says(
+        one,
+        'pods-seem-ready',
+        'pods-tolerate',
+        'pods-evicted',
+        'pods-start',
+        'pods-refused',
+        'pods-keep-old-setting',
+      ),
+  ),
 });
 
 interface Complaint {

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { says } from '../../../words/says.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/cloud-text.ts';
 import { useCloud } from '../../session/cloud.ts';
@@ -58,7 +59,9 @@ function Pending({ of, service: { spec } }: Props): ReactNode {
         {cause?.fact.say === 'cloud-refused' && <Warn>{cause.fact.error}</Warn>}
         {manager === undefined && <CloudOffer />}
       </Section>
-      {cause?.fact.say.startsWith('cloud-') && <Why target={cause.messageId} title={TEXT.whyPending} />}
+      {cause && says(cause.fact, 'cloud-asked', 'cloud-answered', 'cloud-refused') && (
+        <Why target={cause.messageId} title={TEXT.whyPending} />
+      )}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { renderFollowed } from './render-followed.tsx';
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
 export function ClusterDiagram(
-  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'beside'>,
+  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'beside' | 'words'>,
 ): ReactNode {
   const session = useSession();
   return <Diagram {...props} perform={(action) => perform(session, action)} renderFollowed={renderFollowed} />;

@@ -100,25 +100,123 @@ function ofPods(object: KubernetesObject, template: Template): Asked[] {
   return all.flatMap((one) => (one ? [one] : []));
 }
 
-const OF_PROBLEMS: readonly (readonly [RegExp, Asked])[] = [
-  [/^(room-awaited|no-room|request-too-large)$/, ['capacity', 'unfit']],
-  [/^(no-node-|nodes-|fits-nowhere)/, 'placement'],
-  [/^(claim-|class-|mount-|disk-)/, 'storage'],
-  [/^probe-/, 'probes'],
-  [/^(image-|container-|reference-)/, ['pod', 'unstarted']],
-  [/^quota-/, 'namespaces'],
-  [/^selector-/, 'labels'],
-  [/^(port-|requests-|call-|service-)/, 'request'],
-  [/^policy-/, 'reach'],
-  [/^job-/, 'jobs'],
-  [/^autoscaler-/, 'autoscaling'],
-  [/^(node-|machine-|agent-|kubelet-|component-|fault-)/, 'cluster'],
+const OF_PROBLEMS: readonly (readonly [readonly Finding['fact']['say'][], Asked])[] = [
+  [
+    ['request-too-large', 'no-room', 'room-awaited'],
+    ['capacity', 'unfit'],
+  ],
+  [
+    ['no-node-selected', 'no-node-affine', 'nodes-cordoned', 'nodes-tainted', 'fits-nowhere', 'nodes-report'],
+    'placement',
+  ],
+  [
+    [
+      'disk-elsewhere',
+      'claim-ending',
+      'class-missing',
+      'claim-without-volume',
+      'claim-held',
+      'claim-in-use',
+      'class-without-volumes',
+      'claim-has-modes',
+      'mount-fails',
+      'mount-hides',
+      'mount-holds',
+      'mount-is-directory',
+      'mount-is-file',
+      'mount-read-only',
+    ],
+    'storage',
+  ],
+  [
+    [
+      'probe-fails',
+      'probe-delayed',
+      'probe-too-early',
+      'probe-timeout',
+      'probe-host',
+      'probe-scheme',
+      'probe-needs-http',
+    ],
+    'probes',
+  ],
+  [
+    [
+      'reference-missing',
+      'image-unavailable',
+      'container-cannot-start',
+      'container-exits',
+      'container-out-of-memory',
+      'reference-undefined',
+      'reference-needs-shell',
+    ],
+    ['pod', 'unstarted'],
+  ],
+  [['quota-reached'], 'namespaces'],
+  [['selector-matches-none'], 'labels'],
+  [
+    [
+      'service-without-endpoints',
+      'service-without-selector',
+      'port-name-missing',
+      'port-closed',
+      'service-missing',
+      'service-has-port',
+      'service-lacks-port',
+      'call-impossible',
+      'requests-outlive-pod',
+      'service-was-empty',
+      'requests-get-error',
+      'requests-fail',
+      'port-left-service',
+      'requests-recover',
+      'port-unnamed',
+      'service-name-differs',
+      'port-shared',
+      'port-of-node',
+      'service-link',
+      'service-alone',
+      'service-closed',
+      'service-partly-closed',
+      'call-broken',
+    ],
+    'request',
+  ],
+  [['policy-blocks', 'policy-blocks-dns', 'policy-ports', 'policy-peers', 'policy-idle'], 'reach'],
+  [['job-failed', 'job-cannot-end', 'job-deadline'], 'jobs'],
+  [
+    ['autoscaler-blind', 'autoscaler-target-wrong', 'autoscaler-target-fixed', 'autoscaler-container-wrong'],
+    'autoscaling',
+  ],
+  [
+    [
+      'machine-off',
+      'machine-booting',
+      'agent-stopped',
+      'kubelet-exits',
+      'kubelet-unheard',
+      'node-not-ready',
+      'node-missing',
+      'component-down',
+      'component-has-no-pod',
+      'node-port-closed',
+      'fault-just-ended',
+      'machine-changed',
+      'fault-planned',
+      'fault-called-off',
+      'fault-begun',
+      'fault-explained',
+      'fault-impossible',
+      'fault-healed',
+    ],
+    'cluster',
+  ],
 ];
 
 export function questionOfProblem(state: ClusterState, { fact, subject, chain, pod }: Finding): Question[] {
   const existing = chain.filter((key) => state.object(key) !== undefined);
   const isOfRules = subject.startsWith('kube-proxy@');
-  const asked = isOfRules ? 'rules' : OF_PROBLEMS.find(([pattern]) => pattern.test(fact.say))?.[1];
+  const asked = isOfRules ? 'rules' : OF_PROBLEMS.find(([kinds]) => kinds.includes(fact.say))?.[1];
   if (existing.length === 0 && !subject.includes('@')) return [];
   if (asked === undefined) return questionsAbout(state, { type: 'object', key: existing[0] ?? '' }).slice(0, 1);
   if (asked === 'cluster' || asked === 'rules') return [questionOf(asked)];

@@ -10,6 +10,7 @@ import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/index.ts';
 import { listed } from '../../../words/lists.ts';
+import { says } from '../../../words/says.ts';
 import { paragraphOf } from '../../../words/writing.ts';
 
 type Steps = DraftedStop['steps'];
@@ -29,6 +30,7 @@ const TROUBLES: readonly BeatFact['say'][] = [
   'app-stuck',
   'rollout-stuck',
 ];
+const PODS_MADE = ['pods-made', 'apps-pods-made', 'rollout-pods-made'] as const;
 /** These may follow any command, and say nothing about it. */
 const ASIDES: readonly BeatFact['say'][] = ['only-retries', 'again', 'rules-written', 'requests-counted', 'pods-gone'];
 
@@ -53,7 +55,7 @@ export function recordedStop(
   const view = standstill ? 'idea/cluster' : viewOf(fact, trouble, subjects);
   if (fact.say === 'node-closed' && /\bdrain\b/.test(command ?? '')) {
     const isDrained = output.some((line) => line.endsWith(' drained'));
-    const isReplaced = later.some(({ fact }) => /^(apps-|rollout-)?pods-made$/.test(fact.say));
+    const isReplaced = later.some(({ fact }) => says(fact, ...PODS_MADE));
     const ending = standstill ?? (isReplaced ? undefined : conclusionOf(later));
     const outcome = trouble ? sentencesOf(trouble) : isDrained ? ending : TEXT.refused;
     const say = [isDrained && TEXT.drained(fact.node), isDrained && isReplaced && TEXT.replaced, outcome]
@@ -81,11 +83,15 @@ const isUndone = (fact: BeatFact, stopped: readonly string[]): boolean =>
 
 /** A story has no step for what does not happen. This names the stopped component whose turn it is. */
 function standstillOf(steps: Steps, stopped: readonly string[]): string | undefined {
-  const has = (pattern: RegExp): boolean => steps.some(({ fact }) => pattern.test(fact.say));
-  if (stopped.includes('controller-manager') && has(/^(copies|everywhere|members|apps|version)-(wanted|changed)$/))
+  const has = (...kinds: BeatFact['say'][]): boolean => steps.some(({ fact }) => says(fact, ...kinds));
+  if (
+    stopped.includes('controller-manager') &&
+    has('copies-wanted', 'everywhere-wanted', 'members-wanted', 'apps-wanted', 'copies-changed', 'version-changed')
+  )
     return TEXT.noControllers;
   const arePending =
-    has(/(pods|members)-made$|^pods-wanted$/) && !has(/^(pods-placed|containers-started|images-fetched)$/);
+    has(...PODS_MADE, 'job-pods-made', 'members-made', 'pods-wanted') &&
+    !has('pods-placed', 'containers-started', 'images-fetched');
   return stopped.includes('scheduler') && arePending ? TEXT.noScheduler : undefined;
 }
 
@@ -131,7 +137,7 @@ function conclusionOf(steps: Steps, isUndo = false): string | undefined {
   const isAwaited = (step: Steps[number]): boolean =>
     step.ms - (steps[steps.indexOf(step) - 1]?.ms ?? 0) >= LONG_WAIT_MS;
   const awaited = main.findLast(isAwaited);
-  if (awaited?.fact.say === 'pods-given-up' && /^(containers-started|pods-ready)$/.test(last.fact.say))
+  if (awaited?.fact.say === 'pods-given-up' && says(last.fact, 'containers-started', 'pods-ready'))
     return TEXT.evicted(durationText(awaited.ms));
   const result = resultOf(last.fact, isUndo);
   if (awaited === undefined) return result;

@@ -1,11 +1,13 @@
 import { hasPicture } from '../../../lessons/format/stop-kinds.ts';
 import type { Selection } from '../../../model/state/selection.ts';
+import type { Said } from '../../../scene/health/what-is-said.ts';
 import { terminalsStore } from '../../features/terminal/terminals.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
 import { soleTool } from '../../session/dock-state.ts';
 import type { Session } from '../../session/session.ts';
 import type { View } from '../../session/view.ts';
+import { saidLast } from '../../stage/Diagram.tsx';
 import { isAsking } from '../player/standing.ts';
 import { type LessonState, lessonStore, sentenceOf, stopOf } from '../player/store.ts';
 import { wallStore } from './wall.ts';
@@ -25,6 +27,8 @@ export interface TeachersScreen {
   /** The teacher has left the lesson to try something out. */
   readonly isDetour?: boolean;
   readonly direction: Direction;
+  /** Where no lesson speaks: whether the teacher's sentence is a step, the picture's own, or what follows a story. */
+  readonly says?: 'step' | 'picture' | 'outcome';
   readonly selection: Selection | null;
   readonly question?: Asked;
   /** They take the picture's place. */
@@ -78,6 +82,12 @@ export function experimentNow(session: Session): TeachersScreen['experiment'] {
   };
 }
 
+function kindOf(said: Said | undefined): TeachersScreen['says'] {
+  if (said === undefined || said.voice === 'written') return undefined;
+  if (said.voice === 'picture') return 'picture';
+  return 'beat' in said || said.voice === 'none' ? 'step' : 'outcome';
+}
+
 /** What this page's stage shows just now. */
 export function sceneNow(session: Session): TeachersScreen {
   const state = lessonStore(session).getState();
@@ -89,6 +99,7 @@ export function sceneNow(session: Session): TeachersScreen {
     title: state.lesson?.title,
     isDetour: state.isHeld,
     direction: { ...session.direction.getState(), ...(lead !== undefined && { says: { lead } }) },
+    says: lead === undefined ? kindOf(saidLast(session).said) : undefined,
     selection,
     question: questionNow(session),
     bullets: stop?.bullets && !hasPicture(stop) ? { heading: stop.name, lines: stop.bullets } : undefined,

@@ -11,6 +11,7 @@ import { usePlayback } from '../../session/selectors.ts';
 import styles from './pages.module.css';
 import { Typed } from './Typed.tsx';
 
+const AtRest = lazy(() => import('../../features/health/AtRest.tsx'));
 const Experiment = lazy(() =>
   import('../../lessons/teach/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
 );
@@ -26,6 +27,8 @@ export function FollowedStage({ scene }: { readonly scene: TeachersScreen }) {
     session.view.setState({ staging: { room: { fit: 'shrink' } } });
     return () => session.view.setState({ staging: undefined });
   }, [session]);
+  const { says } = scene;
+  const words = says && { AtRest, isScripted: false, ignoresPicture: says !== 'picture', isRead: says !== 'step' };
   if (scene.isBlank)
     return (
       <p role="status" className={styles.empty}>
@@ -48,7 +51,7 @@ export function FollowedStage({ scene }: { readonly scene: TeachersScreen }) {
           </Boundary>
         ) : (
           <Boundary>
-            <ClusterDiagram isEmbedded hasBreadcrumb={!isIdea(scene.view?.address ?? '')} />
+            <ClusterDiagram isEmbedded hasBreadcrumb={!isIdea(scene.view?.address ?? '')} words={words} />
           </Boundary>
         )}
         {scene.spot !== undefined && <Spotlight part={scene.spot} />}

@@ -61,6 +61,10 @@ class Follower {
         mirror.subscribe('users', () => this.#show()),
         mirror.subscribe('marks', () => this.askSoon()),
         mirror.subscribe('place', () => this.askSoon()),
+        // The top bar has to be about the same moment as the sentence.
+        this.#session.story.subscribe(({ told }, before) => {
+          if (told?.beat !== before.told?.beat || told?.isShown !== before.told?.isShown) this.askSoon();
+        }),
         diagnosisStore(this.#session).subscribe((now, before) => {
           if (now.isSecret !== before.isSecret) this.askSoon();
           else if (now.blame !== before.blame) this.#show();

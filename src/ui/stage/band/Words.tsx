@@ -44,6 +44,8 @@ export interface WordsProps {
   readonly hasEvents?: boolean;
   /** The page itself says what the picture would say about itself. */
   readonly ignoresPicture?: boolean;
+  /** Another page leads, and has gone on from the story's last step. */
+  readonly isRead?: boolean;
   /** A control that belongs to what is said. */
   readonly Beside?: ComponentType<{ readonly said: Said }>;
 }
@@ -55,6 +57,7 @@ export function Words({
   isScripted,
   hasEvents = true,
   ignoresPicture,
+  isRead,
   Beside,
 }: WordsProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
@@ -66,7 +69,7 @@ export function Words({
   const isPlaying = usePlayback(({ playing }) => playing);
   const isNeverBlank = isFreePlay && !isPlaying;
   const present = useSaid(
-    { hasDiagnosis, event: hasEvents ? event : undefined, isNeverBlank, ignoresPicture },
+    { hasDiagnosis, event: hasEvents ? event : undefined, isNeverBlank, ignoresPicture, isRead },
     isScripted,
   );
   const hasNoStepYet = useStore(useSession().story, ({ told }) => told?.beat === -1);

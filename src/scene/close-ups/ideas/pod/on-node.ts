@@ -125,7 +125,8 @@ function addApiServer(sheet: Sheet, node: string, area: Rect): void {
 function addAgent(sheet: Sheet, agent: 'kubelet' | 'containerd', node: string, area: Rect): void {
   const address = `${agent}@${node}`;
   const { actors = [], fact } = sheet.focus.step ?? {};
-  const isCalled = actors.includes(`kubelet@${node}`) && /^(images-fetched|containers-started)$/.test(fact?.say ?? '');
+  const isCalled =
+    actors.includes(`kubelet@${node}`) && (fact?.say === 'images-fetched' || fact?.say === 'containers-started');
   const mode = !runs(sheet, address) ? 'down' : actors.includes(address) || isCalled ? 'acting' : 'idle';
   const job = TEXT.node.jobs[mode === 'down' ? 'down' : agent];
   const style = { width: area.width - 16, colour: partColours(mode).ink };
