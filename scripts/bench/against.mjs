@@ -92,7 +92,7 @@ async function bundle(tree, outDir) {
   await build({
     root: tree,
     configFile: false,
-    logLevel: 'warn',
+    logLevel: 'error',
     ssr: { noExternal: true },
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {

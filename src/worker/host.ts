@@ -1,20 +1,15 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
 import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
-import type { Query, QueryAnswers } from '../model/channel/query.ts';
 import type { CompareWith } from '../model/protocol/comparison.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import type { BeatWanted } from '../model/protocol/story.ts';
-import type { Run, RunRecord } from '../model/runs/run.ts';
+import type { RunRecord } from '../model/runs/run.ts';
 import { DEFAULT_CLUSTER } from '../model/runs/run-start.ts';
 import type { History } from '../runs/history/history.ts';
-import { withBranches } from '../runs/saving/branches.ts';
-import { resumePointOf } from '../runs/saving/resume-point.ts';
-import { actsOf, runOf, runUpToHere, wholeRunOf } from '../runs/saving/run-of.ts';
+import { runOf } from '../runs/saving/run-of.ts';
 import { Answerer } from './answerer.ts';
-import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
-import { answerCall } from './calls.ts';
 import type { SideBySide } from './comparison/side-by-side.ts';
 import { Detours } from './detours.ts';
 import { Follower } from './follower.ts';
@@ -27,6 +22,7 @@ import { LongTasks } from './playback/long-tasks.ts';
 import { Player, TICK_MS } from './playback/player.ts';
 import type { Clock } from './playback/real-time.ts';
 import { type Stop, Ticks } from './playback/ticks.ts';
+import { answerQuery } from './queries.ts';
 
 /** Any other message comes from the user, and ends the following of another page. A picture sets its pace by itself. */
 const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
@@ -259,38 +255,16 @@ export class Host {
         this.bridgeClients.receive(message.visit);
         break;
       case 'query': {
-        const answer = this.answer(message.query);
+        const { freePlay, forecaster, options, visible } = this;
+        // The reader has opened a terminal, and its first command is not to wait for a download.
+        if (history !== undefined && message.query.ask === 'terminal') this.parts.fetchAhead(['terminal']);
+        const answer = answerQuery(message.query, { shown, player, freePlay, forecaster, options, visible });
         stopIfPartMissed();
         this.post({ type: 'answer', id: message.id, answer });
         break;
       }
     }
     this.plan();
-  }
-
-  private answer(query: Query): QueryAnswers[keyof QueryAnswers] {
-    const { history, number } = this.shown;
-    if (history === undefined) return null;
-    // The reader has opened a terminal, and its first command is not to wait for a download.
-    if (query.ask === 'terminal') this.parts.fetchAhead(['terminal']);
-    if (query.ask === 'acts') return actsOf(query, `${number}/${history.branch}`, history);
-    if (query.ask === 'runUpToHere') return runUpToHere(history, query.sight);
-    if (query.ask === 'prognoses') {
-      // The step that the reader waits for comes first.
-      if (this.visible && this.player.story.keepsReaderWaiting) return { prognoses: [], isDone: false };
-      return this.forecaster.work(history.cluster, query.round);
-    }
-    if (query.ask === 'resumePoint') return resumePointOf(history, query.record) ?? null;
-    if (query.ask === 'call') return this.shown.wholly(() => answerCall(query, history, this.player));
-    if (query.ask === 'outputOfRead' && this.freePlay.undosIn(history, query.id, query.text) > 0) return null;
-    const run = (isQuick?: boolean, sight?: object): Run =>
-      (isQuick ? runOf : wholeRunOf)(history, this.options, sight);
-    if (query.ask === 'ownRun') {
-      const hasOnlySetUp = history.branches.every(({ inputs }) => inputs.length <= history.setUpInputs);
-      return { run: withBranches(run(query.isQuick, query.sight), history), number, hasOnlySetUp };
-    }
-    const cluster = this.player.results.answering(history, query);
-    return answerOf(query, cluster, run) ?? null;
   }
 
   private input({ id, input, still, joins }: Extract<ToWorker, { type: 'input' }>): void {
