@@ -26,7 +26,7 @@ const AT_ONCE_MS = 100;
 class Reader extends TestHost {
   private id = 100;
 
-  constructor({ hasWeb = true, playing = true } = {}) {
+  constructor({ hasWeb = true, playing = true, hasAnswers = false } = {}) {
     super({ seed: 1, workers: 2 });
     if (hasWeb) {
       this.input(APPLY);
@@ -34,6 +34,7 @@ class Reader extends TestHost {
       this.pass();
     }
     this.send({ type: 'freePlay', isOn: true });
+    this.send({ type: 'answers', isOn: hasAnswers });
     this.send({ type: playing ? 'play' : 'pause' });
   }
 
@@ -69,7 +70,6 @@ class Reader extends TestHost {
   }
 
   answer() {
-    this.send({ type: 'answers', isOn: true });
     this.pass();
     return this.standing.answer?.clauses.map(({ fact }) => fact);
   }
@@ -130,8 +130,7 @@ it.each([
 });
 
 it('the steps that a waiting command has passed can be replayed', () => {
-  const reader = new Reader();
-  reader.send({ type: 'answers', isOn: true });
+  const reader = new Reader({ hasAnswers: true });
   reader.act({ act: 'type', terminal: '2', text: 'kubectl create deployment slow --image=busybox -- sleep 9999\n' });
   expect(reader.type('kubectl delete pod -l app=slow')).toContain('deleted');
   expect(reader.terminal.waitsFor).toBe('command');
@@ -176,7 +175,7 @@ it('a command that waits in a shell in a container fast-forwards too', () => {
 
 describe('the story agrees with the result', () => {
   it('a pod that kubectl has removed again is said to be gone', () => {
-    const reader = new Reader();
+    const reader = new Reader({ hasAnswers: true });
     expect(reader.type('kubectl run t --rm -it --image=busybox --restart=Never -- wget -qO- web')).toContain('deleted');
     const answer = reader.answer();
     expect(answer).toContainEqual(expect.objectContaining({ say: 'pods-lost', bare: 't' }));
@@ -192,16 +191,15 @@ describe('the story agrees with the result', () => {
   });
 
   it('a deleted pod without a controller is told to its end', () => {
-    const reader = new Reader({ hasWeb: false });
+    const reader = new Reader({ hasWeb: false, hasAnswers: true });
     reader.type('kubectl run bare --image=nginx');
     reader.act({ act: 'delete', ref: { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'bare' } });
     reader.pass();
-    reader.answer();
     expect(reader.steps).toEqual(['pods-deleted', 'pods-gone']);
   });
 
   it.each([3, 5])('pods that fail a liveness probe every %i seconds do not end up ready', (periodSeconds) => {
-    const reader = new Reader({ hasWeb: false });
+    const reader = new Reader({ hasWeb: false, hasAnswers: true });
     reader.type('kubectl create deployment web --image=nginx:1.27 --replicas=3');
     const containers = [{ name: 'nginx', livenessProbe: { httpGet: { port: 81 }, periodSeconds } }];
     reader.type(
@@ -209,7 +207,6 @@ describe('the story agrees with the result', () => {
     );
     reader.pass();
     const afterCrash = (): string[] => reader.steps.slice(reader.steps.indexOf('container-crashed'));
-    expect(afterCrash()).not.toContain('pods-ready');
     expect(reader.answer()).toContainEqual(expect.objectContaining({ status: 'CrashLoopBackOff' }));
     expect(afterCrash()[0]).toBe('container-crashed');
     expect(afterCrash()).not.toContain('pods-ready');

@@ -177,6 +177,7 @@ export class Host {
         break;
       case 'answers':
         this.answerer.isOn = message.isOn;
+        player.story.leadsToAnswers = message.isOn;
         break;
       case 'forward':
         if (history !== undefined) player.forward(history, message.by);

@@ -113,7 +113,7 @@ export class Consequences implements Foresight {
   }
 
   private alone(): Pass {
-    return { work: undefined, story: new Lookahead(this.action.copy(), 'gist'), isAlone: true };
+    return { work: undefined, story: storyOf(this.action.copy()), isAlone: true };
   }
 
   private record(begun: Pass | undefined): Pass | undefined {
@@ -133,7 +133,7 @@ export class Consequences implements Foresight {
   private begin(): Pass {
     const onlooker: Onlooker = {
       begin: (copy) => {
-        pass.story = new Lookahead(copy, 'gist');
+        pass.story = storyOf(copy);
       },
       see: (message) => {
         this.count?.();
@@ -164,6 +164,8 @@ export class Consequences implements Foresight {
     if (isFinal) this.end = length === beats.length ? story.endsAt : this.endsAt;
   }
 }
+
+const storyOf = (copy: StoryCopy): Lookahead => new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
 
 /** The places of the idle steps that nothing but a summary follows. */
 function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {

@@ -15,6 +15,8 @@ const STEP_KNOWN_MS = 5_000;
 /** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
 export class Storyteller {
   isOneByOne = false;
+  /** The page ends stories on their answers. */
+  leadsToAnswers = false;
   /** Whether it was a running command that has last moved the clock between two steps. */
   isCarriedByCommand = false;
   /** The main steps that follow from that time, if an answer runs the same action anyway. */
@@ -131,7 +133,7 @@ export class Storyteller {
 
   private lookFrom(history: History, since: number): { readonly look: Foresight; readonly until: number } {
     const { copy, until } = history.ahead(since);
-    return { look: new Lookahead(copy, this.telling, until), until };
+    return { look: new Lookahead(copy, this.telling, until, this.leadsToAnswers), until };
   }
 
   private findPlace(now: number): void {

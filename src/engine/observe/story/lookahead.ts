@@ -8,7 +8,7 @@ import { Causes } from './causes.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import type { Happening } from './happening.ts';
-import { mainTopic } from './main-steps.ts';
+import { answeredTopic, mainTopic } from './main-steps.ts';
 import { MountedFiles } from './mounted-files.ts';
 import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
@@ -62,7 +62,8 @@ export class Lookahead {
   private readonly scene: StoryContext;
   private readonly periodicWork: PeriodicWork;
   private readonly outline: Outline | undefined;
-  private readonly mountedFiles: MountedFiles;
+  private readonly mountedFiles: MountedFiles | undefined;
+  private readonly leadsToAnswer: boolean;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
@@ -82,8 +83,12 @@ export class Lookahead {
   /** Since when nothing was left to happen, but for heartbeats. */
   private settledAt: number | undefined;
 
-  /** Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. */
-  constructor(copy: StoryCopy, telling: Telling, limit = Number.POSITIVE_INFINITY) {
+  /**
+   * Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. A story that
+   * `leadsToAnswer` also has the late consequences that an answer names, which a lesson's author may want to keep for later.
+   */
+  constructor(copy: StoryCopy, telling: Telling, limit = Number.POSITIVE_INFINITY, leadsToAnswer = false) {
+    this.leadsToAnswer = leadsToAnswer;
     this.cluster = copy;
     this.telling = telling;
     this.limit = limit;
@@ -96,7 +101,7 @@ export class Lookahead {
     const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
     this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
     this.requests = new RequestWatch(copy);
-    this.mountedFiles = new MountedFiles(this.scene);
+    this.mountedFiles = leadsToAnswer ? new MountedFiles(this.scene) : undefined;
     this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished);
     this.periodicWork = new PeriodicWork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
@@ -137,7 +142,7 @@ export class Lookahead {
     this.scene.record(message);
     for (const act of this.witness.acts()) this.take(act);
     for (const happening of this.witness.of(message)) this.take(this.causes.trace(happening));
-    const update = this.mountedFiles.updateIn(message);
+    const update = this.mountedFiles?.updateIn(message);
     if (update !== undefined) this.take(update);
     if (this.telling === 'messages' && isFlight(message)) {
       this.teller.tellMessage(message);
@@ -162,12 +167,12 @@ export class Lookahead {
     else if (what !== 'event' && !this.scene.isOfCrashLoop(happening))
       this.changes.push(message.body.type === 'watchResponse' ? message.sentAt : at);
     if (what === 'fault' || what === 'healed') this.hasFaults = true;
-    if (what === 'node-tainted') this.taintedAt = at;
+    if (what === 'node-tainted' && this.leadsToAnswer) this.taintedAt = at;
     if (what === 'eviction-refused') this.isEvicting = true;
     if (what === 'probe-fails') this.newsAt = happening.at;
     this.scene.note(happening);
     this.periodicWork.note(happening);
-    this.mountedFiles.note(happening);
+    this.mountedFiles?.note(happening);
     this.outline?.note(happening);
     if (this.telling === 'messages') return;
     if (what === 'pod-ending' || what === 'pod-gone') this.grouper.closeStartOf(key);
@@ -180,6 +185,8 @@ export class Lookahead {
     const { scene, grouper } = this;
     const thread = THREADS.find((one) => one.takes(happening, scene));
     if (this.telling !== 'gist') return thread ?? partsTopic(happening, scene, grouper);
+    const answered = this.leadsToAnswer && thread === undefined ? answeredTopic(happening, scene) : undefined;
+    if (answered !== undefined) return answered;
     return thread?.isDetail ? undefined : (thread ?? mainTopic(happening, scene, grouper));
   }
 

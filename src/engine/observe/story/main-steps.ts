@@ -52,7 +52,6 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
   const { what, key = '', actor, by } = happening;
   if (ON_THE_WAY.has(what) && scene.isOfAddress) return undefined;
   if (startsInVain(happening, scene)) return undefined;
-  if (goesWithOwner(happening, scene)) return 'others';
   switch (what) {
     case 'desired-state-stored':
       // As one change, the two would cancel out, and what controllers did in between would have no cause.
@@ -74,7 +73,6 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
       return LEADING.has(componentOf(by)) || scene.isBroken(by) ? 'started' : undefined;
   }
   if (scene.isClustersOwn(key, happening.object ?? happening.before)) return undefined;
-  if (isGoneForGood(happening, scene)) return 'gone';
   switch (what) {
     case 'pod-made':
       // The next round of a rollout can begin within milliseconds of a container's start.
@@ -100,6 +98,12 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
     default:
       return TOPICS[what];
   }
+}
+
+/** What an answer says beyond the main steps, so that the story has to show it too. */
+export function answeredTopic(happening: Happening, scene: StoryContext): Topic | undefined {
+  if (goesWithOwner(happening, scene)) return 'others';
+  return isGoneForGood(happening, scene) ? 'gone' : undefined;
 }
 
 /** Whether it is the end of a pod that a person has deleted, and that nothing replaces. */

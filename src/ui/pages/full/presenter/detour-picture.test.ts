@@ -123,7 +123,7 @@ async function ask(stop: PlayedStop, question: Question, place = 0): Promise<Out
   const lines = linesOf(answer);
   expectHeadline(lines);
   perform(cluster, typeof step === 'string' ? { act: 'type', terminal: '1', text: `${step}\n` } : step);
-  const look = new Lookahead(cluster.fork(), 'gist');
+  const look = new Lookahead(cluster.fork(), 'gist', Number.POSITIVE_INFINITY, true);
   while (!look.goOn(() => false));
   for (const now of [...look.beats.map(({ to }) => to), Math.max(look.endsAt, ...lines.map(({ at }) => at))]) {
     cluster.advanceTo(Math.max(now, cluster.now));
