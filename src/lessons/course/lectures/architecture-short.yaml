@@ -197,7 +197,7 @@ stops:
 
       Misconception: etcd holds the images or the shop’s orders. It holds only the cluster’s objects.
 
-      Try live (1 min): What if the API server restarts? Does it forget the third pod? Press W, and click the switch of kube-apiserver off and on again. Then press T and type `kubectl get deployment shop`. It shows 3/3, because the API server reads everything from etcd.
+      Try live (1 min): What if the API server restarts? Does it forget the third pod? Press W, and click the switch of kube-apiserver off and on again. Then press T and type `until kubectl get deployment shop; do sleep 5; done`. kubectl is refused while the API server starts. Then it shows 3/3, because the API server reads everything from etcd.
 
   - name: Without a majority
     minutes: 2
@@ -410,7 +410,7 @@ stops:
 
       Misconception: Every cluster has one. It is optional, and a cluster on a laptop usually has none.
 
-      Try live (1 min): What if it stops? Press W and click the switch of cloud-controller-manager. Then press T and type `kubectl expose deployment shop --name=second --type=LoadBalancer --port=80`. The new Service’s address stays pending, and the first Service keeps its own.
+      Try live (1 min): What if it stops? Press W and click the switch of cloud-controller-manager. Then press T and type `kubectl expose deployment shop --name=second --type=LoadBalancer --port=80 --target-port=8080`. The new Service’s address stays pending, and the first Service keeps its own.
 
   - name: A node dies
     minutes: 4
