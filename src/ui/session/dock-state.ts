@@ -19,7 +19,7 @@ export interface Dock {
   /** The panes were closed to make room for the editor, and come back when it goes. */
   readonly gaveWay: boolean;
   readonly maximised: Place | undefined;
-  /** The tool that was asked for last. A phone and the wall have room for this one only. */
+  /** The tool that was asked for last. A phone has room for this one only. */
   readonly latest: Tool;
   /** It was asked for in order to type in it. */
   readonly takesKeyboard: boolean;

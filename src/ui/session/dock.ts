@@ -46,7 +46,8 @@ export function showTool(session: Session, asked: Tool | StepsSide, takesKeyboar
 
 export function closeTool(session: Session, tool: Tool): void {
   const view = session.view.getState();
-  if (view.presenting || isOnPhone(view)) closeDock(session);
+  const isLast = view.presenting && view.dock.panes.every((one) => one === tool);
+  if (isLast || isOnPhone(view)) closeDock(session);
   else arrange(session, (dock) => withoutTool(dock, tool));
 }
 

@@ -138,7 +138,7 @@ export function SidePane(): ReactNode {
   );
 }
 
-/** Where there is room for one tool only, as on a phone and on the wall. */
+/** Where there is room for one tool only, as on a phone. */
 export function SolePane(): ReactNode {
   const session = useSession();
   const tool = useView(({ dock }) => dock.latest);

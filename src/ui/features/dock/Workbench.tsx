@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Split } from '../../kit/Split.tsx';
 import { preferences } from '../../session/preferences.ts';
 import { usePreferences, useView } from '../../session/selectors.ts';
@@ -15,16 +15,19 @@ interface WorkbenchProps {
   readonly bar: ReactNode;
   /** The height of the panes below until the reader drags them, if not the usual one. */
   readonly height?: string;
+  /** A slide sets their height in pixels and keeps changing it, until the presenter drags them. That is not remembered. */
+  readonly ledHeight?: { readonly wanted: number; readonly least: number };
   /** The picture. */
   readonly children: ReactNode;
 }
 
 /** Shares the room between a picture and the dock, so that neither covers the other. */
-export function Workbench({ bar, height = usualHeight(), children }: WorkbenchProps): ReactNode {
+export function Workbench({ bar, height = usualHeight(), ledHeight, children }: WorkbenchProps): ReactNode {
   const isOpen = useView(({ dock }) => dock.isOpen);
   const isEditorBeside = useView(({ dock }) => dock.isEditorBeside);
   const maximised = useView(({ dock }) => dock.maximised);
-  const dragged = usePreferences(({ dockHeight }) => dockHeight);
+  const kept = usePreferences(({ dockHeight }) => dockHeight);
+  const [dragged, setDragged] = useState<number>();
   const width = usePreferences(({ editorWidth }) => editorWidth);
   // What a maximised pane hides keeps its size, and is as it was when the pane is restored.
   const part = (content: ReactNode, className: string | undefined): ReactNode => (
@@ -38,10 +41,11 @@ export function Workbench({ bar, height = usualHeight(), children }: WorkbenchPr
         edge="bottom"
         pane={isOpen && <Panes />}
         label={TEXT.height}
-        size={dragged || height}
-        least="7.5rem"
+        size={ledHeight ? (dragged ?? ledHeight.wanted) : kept || height}
+        followsSize={ledHeight !== undefined && dragged === undefined}
+        least={ledHeight?.least ?? '7.5rem'}
         leastLeft="13rem"
-        onResize={(dockHeight) => preferences.setState({ dockHeight })}
+        onResize={ledHeight ? setDragged : (dockHeight) => preferences.setState({ dockHeight })}
       >
         <Split
           edge="left"

@@ -4,7 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { useSession } from '../../session/context.ts';
-import { arrange, closeDock, showTool } from '../../session/dock.ts';
+import { arrange, showTool } from '../../session/dock.ts';
 import { type Place, type Tool, withEditorBeside, withPanes, withSplit } from '../../session/dock-state.ts';
 import { preferences } from '../../session/preferences.ts';
 import { useView } from '../../session/selectors.ts';
@@ -76,17 +76,6 @@ export function MaximiseButton({ place }: { readonly place: Place }): ReactNode 
       label={isMaximised ? TEXT.restore : TEXT.maximise}
       run={() => arrange(session, (dock) => ({ ...dock, maximised: isMaximised ? undefined : place }))}
     />
-  );
-}
-
-/** The buttons of a dock that has no header, as the terminal on the wall. */
-export function DockControls(): ReactNode {
-  const session = useSession();
-  return (
-    <div className={styles.controls}>
-      <MaximiseButton place="below" />
-      <Control icon="close" label={TEXT.close} run={() => closeDock(session)} />
-    </div>
   );
 }
 

@@ -4,7 +4,7 @@ import type { Said } from '../../../scene/health/what-is-said.ts';
 import { terminalsStore } from '../../features/terminal/terminals.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
-import { soleTool } from '../../session/dock-state.ts';
+import { isBelow } from '../../session/dock-state.ts';
 import type { Session } from '../../session/session.ts';
 import type { View } from '../../session/view.ts';
 import { saidLast } from '../../stage/Diagram.tsx';
@@ -108,6 +108,6 @@ export function sceneNow(session: Session): TeachersScreen {
     camera: session.camera.getState().shown,
     spot,
     isBlank,
-    terminal: soleTool(dock) === 'terminal' ? terminalsStore(session).getState().current : undefined,
+    terminal: isBelow(dock, 'terminal') ? terminalsStore(session).getState().current : undefined,
   };
 }

@@ -7,20 +7,20 @@ import type { Situation } from '../../../../scene/kit/scene.ts';
 import { waitText } from '../../../../scene/kit/sentence.ts';
 import AtRest from '../../../features/health/AtRest.tsx';
 import { RepairOfSaid } from '../../../features/selection/RepairButton.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import { isPictureOfDetour } from '../../../lessons/player/stop-view.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { soleTool } from '../../../session/dock-state.ts';
+import { useLongWait } from '../../../session/countdown.ts';
 import { useView } from '../../../session/selectors.ts';
 import { hasNextBeat } from '../../../session/story.ts';
-import { useSaid } from '../../../stage/Diagram.tsx';
+import { Awaited, Countdown, SkipButton, useSaid } from '../../../stage/Diagram.tsx';
 import { CustomersBeside } from './Customers.tsx';
 import { Fitted } from './Fitted.tsx';
 import { passedStore } from './moves.ts';
 import { awaitedOf, type SaidOfStep, Sentence } from './Sentence.tsx';
 import styles from './stop.module.css';
-import { isTerminalDone, useStrip } from './strip.ts';
 
 /** During an outage components restart again and again, which would sound like a recovery. */
 const isRestart = ({ fact }: Beat): boolean => ['parts-started', 'parts-ended', 'again'].includes(fact.say);
@@ -44,10 +44,9 @@ export function Narration(): ReactNode {
     isRead,
   });
   const hasDock = useView(({ dock }) => dock.isOpen);
-  const hasTerminal = useView(({ dock }) => soleTool(dock) === 'terminal');
-  const isDone = useStrip(isTerminalDone);
-  const isWhole = (said.voice === 'answer' || said.voice === 'finding') && (isDone || !hasTerminal);
-  const room = [hasDock, hasTerminal, isWhole, isKept].join();
+  const isWhole = (said.voice === 'answer' || said.voice === 'finding') && !hasDock;
+  const wait = useLongWait();
+  const room = [hasDock, isWhole, isKept].join();
 
   const headline = ({ lead = '', rest = '' }: Partial<Situation>, step?: SaidOfStep): ReactNode => (
     <Fitted className={styles.words} most={1.9} content={lead + rest} room={room}>
@@ -73,6 +72,12 @@ export function Narration(): ReactNode {
   );
 
   function words(): ReactNode {
+    if (wait?.followsResult === false)
+      return (
+        <Boundary isFloating fallback={headline({ lead: waitText(wait.beat) })}>
+          <Awaited beat={wait.beat} render={verdict} />
+        </Boundary>
+      );
     switch (said.voice) {
       case 'step':
       case 'coming': {
@@ -97,6 +102,14 @@ export function Narration(): ReactNode {
 
   return (
     <header className={styles.head} data-live="" data-whole={isWhole || undefined} aria-live="polite">
+      {wait && (
+        <div className={styles.countdown}>
+          <Boundary isFloating>
+            <Countdown wait={wait} />
+          </Boundary>
+          <SkipButton />
+        </div>
+      )}
       {words()}
       <div className={styles.aside}>
         {isKept && <CustomersBeside />}

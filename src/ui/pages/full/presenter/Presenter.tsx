@@ -1,9 +1,10 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { SolePane } from '../../../features/dock/Dock.tsx';
+import { Workbench } from '../../../features/dock/Workbench.tsx';
 import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { followEngine, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { keepWholeCopyQuietly } from '../../../kit/offline/whole-copy.tsx';
+import { useSize } from '../../../kit/use-size.ts';
 import { Problems } from '../../../lessons/player/Problems.tsx';
 import { skip } from '../../../lessons/player/runner.ts';
 import { isAsking } from '../../../lessons/player/standing.ts';
@@ -15,13 +16,13 @@ import { experimentNow } from '../../../lessons/teach/scene.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
 import { useSession } from '../../../session/context.ts';
 import { putToolsAway } from '../../../session/dock.ts';
-import { soleTool } from '../../../session/dock-state.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { useComparison, useMirror, useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { useCrop } from '../../learn/stop/crop.ts';
 import { Notices } from '../parts/Notices.tsx';
 import { Bar } from './Bar.tsx';
+import { LEAST_DOCK, useDockHeight } from './dock-height.ts';
 import { ComingHead, Head } from './Head.tsx';
 import { LiveBar } from './LiveBar.tsx';
 import { setBlank, showQuestion, watchSkipping } from './moves.ts';
@@ -33,7 +34,6 @@ import { Pen } from './Pen.tsx';
 import styles from './Presenter.module.css';
 import { StopStage } from './StopStage.tsx';
 import { type ShownStop, shownStop } from './shown-stop.ts';
-import { TerminalStrip } from './TerminalStrip.tsx';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
 import { useRehearsal } from './use-rehearsal.ts';
@@ -64,9 +64,11 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   const page = coming ? undefined : current.page;
   const showsStops = useView((state) => state.dialog === 'stops');
   const isComparing = useComparison((state) => state.what !== null);
-  const shownTool = useView(({ dock }) => soleTool(dock));
-  const hasTerminal = shownTool === 'terminal';
-  const isMaximised = useView(({ dock }) => dock.maximised !== undefined) && hasTerminal;
+  const hasDock = useView(({ dock }) => dock.isOpen);
+  const { width = innerWidth, height = innerHeight } = useSize(element) ?? {};
+  // The same as --u in the styles.
+  const unit = Math.max(0.6, Math.min(width / 1280, height / 720));
+  const dockHeight = { wanted: useDockHeight() * unit, least: LEAST_DOCK * unit };
   // A picture that fills the slide's width leaves no margin for the buttons in its corner.
   const crop = useCrop();
   const isLow = crop !== undefined && crop.width > WIDEST_WITH_MARGIN * crop.height;
@@ -86,6 +88,12 @@ export default function Presenter({ comparison, below, details }: PresenterProps
   // The terminal then appears at once.
   useEffect(() => void import('../../../features/terminal/CoachedTerminal.tsx'), []);
   const isAsked = page === 'question' || page === 'answer';
+  const bar = (
+    <>
+      {below}
+      {live && <LiveBar />}
+    </>
+  );
   return (
     <main
       ref={element}
@@ -93,44 +101,43 @@ export default function Presenter({ comparison, below, details }: PresenterProps
       className={styles.presenter}
       aria-busy={lesson.isBusy || isSkipping}
       data-phase={lesson.phase}
+      data-has-dock={hasDock || undefined}
     >
       <h1 className="visually-hidden">{TEXT.title}</h1>
       {coming && <ComingHead stop={coming} />}
       {live && !isComparing && <Narration />}
       {!(live || coming || isComparing || isAsked || page === 'bullets') && <Head current={current} />}
-      {hasTerminal && <TerminalStrip />}
       {live && (
         <div className={styles.command}>
           <CommandNote />
         </div>
       )}
-      <div className={styles.columns} data-low-picture={isLow} inert={isMaximised}>
-        <div
-          className={styles.diagram}
-          onClickCapture={tool === 'spotlight' ? (event) => aim(session, event) : undefined}
-        >
-          {isComparing ? (
-            comparison
-          ) : (
-            <>
-              <div className={styles.picture} data-covered={page !== 'picture'}>
-                {experimentNow(session) ? <Experiment /> : <StopStage stop={stop} />}
-              </div>
-              {(page === 'output' || page === 'example') && <Listing current={current} />}
-              {stop && page === 'bullets' && <Bullets stop={stop} />}
-              {isAsked && <ShowOfHands />}
-              <Notices addressProblems={[]} isFloating />
-            </>
-          )}
-          {spot !== undefined && <Spotlight part={spot} />}
-          {tool === 'pen' && <Pen />}
+      <Workbench bar={bar} ledHeight={dockHeight}>
+        <div className={styles.columns} data-low-picture={isLow}>
+          <div
+            className={styles.diagram}
+            onClickCapture={tool === 'spotlight' ? (event) => aim(session, event) : undefined}
+          >
+            {isComparing ? (
+              comparison
+            ) : (
+              <>
+                <div className={styles.picture} data-covered={page !== 'picture'}>
+                  {experimentNow(session) ? <Experiment /> : <StopStage stop={stop} />}
+                </div>
+                {(page === 'output' || page === 'example') && <Listing current={current} />}
+                {stop && page === 'bullets' && <Bullets stop={stop} />}
+                {isAsked && <ShowOfHands />}
+                <Notices addressProblems={[]} isFloating />
+              </>
+            )}
+            {spot !== undefined && <Spotlight part={spot} />}
+            {tool === 'pen' && <Pen />}
+          </div>
+          {details}
+          {!live && <Bar />}
         </div>
-        <div className={styles.dock}>{shownTool !== undefined && !hasTerminal && <SolePane />}</div>
-        {details}
-        {!live && <Bar />}
-      </div>
-      {below}
-      {live && <LiveBar />}
+      </Workbench>
       {showsStops && <Overview />}
       <Problems />
       {isBlank && (

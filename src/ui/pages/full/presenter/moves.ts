@@ -21,13 +21,14 @@ import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import type { Move } from '../../../lessons/teach/notes-line.ts';
 import { wallStore } from '../../../lessons/teach/wall.ts';
 import { call } from '../../../session/calls.ts';
+import { skipWait } from '../../../session/countdown.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { hasNextBeat } from '../../../session/story.ts';
+import { foldTerminal } from './dock-height.ts';
 import { isMeantFor, type Press } from './presses.ts';
 import { shownStop, turnPage } from './shown-stop.ts';
-import { foldTerminal } from './strip.ts';
 import { TEXT } from './text.ts';
 import { isLive } from './what-if.ts';
 
@@ -142,7 +143,7 @@ export const passedStore = perSession(() => createImmerStore<{ readonly story?: 
 /** Outside a lesson, the clicker steps through the story. */
 function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
   const { story, told, list, beat } = session.story.getState();
-  const { frameNow, rate, playing } = session.playback.getState();
+  const { frameNow, rate, playing, countdown } = session.playback.getState();
   const { detour } = detourStore(session).getState();
   const coming = told?.isShown && story?.beats[told.beat + 1];
   foldTerminal(session);
@@ -168,7 +169,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
     session.source.pause();
     session.source.beat(told.beat, true);
     if (playing) session.source.play();
-  }
+  } else if (countdown !== undefined) skipWait(session);
   // While the clock runs in real time for a command, the story only keeps up with it.
   else if (coming && rate === 1) void call(session, 'run', 'pass', coming.to);
   else runAction(session, 'step');

@@ -9,8 +9,8 @@ import { lessonStore } from '../../../lessons/player/store.ts';
 import { MOVE_KEYS } from '../../../lessons/teach/notes-line.ts';
 import { type Wall, wallStore } from '../../../lessons/teach/wall.ts';
 import { dismissedStore } from '../../../session/dismissed-menu.ts';
-import { closeDock } from '../../../session/dock.ts';
-import { soleTool } from '../../../session/dock-state.ts';
+import { closeDock, closeTool, restoreDock } from '../../../session/dock.ts';
+import { isBelow } from '../../../session/dock-state.ts';
 import { leaveView } from '../../../session/inside.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';
@@ -37,7 +37,7 @@ const take = (session: Session, tool: Wall['tool']): void =>
   wallStore(session).setState((now) => ({ tool: now.tool === tool ? undefined : tool, spot: undefined }));
 
 export function toggleTerminal(session: Session): void {
-  if (soleTool(session.view.getState().dock) === 'terminal') closeDock(session);
+  if (isBelow(session.view.getState().dock, 'terminal')) closeTool(session, 'terminal');
   else {
     select(session, null);
     runAction(session, 'tab-terminal');
@@ -91,6 +91,7 @@ function topmost(session: Session): (() => void) | undefined {
   // Once its menu has been used, a selection is nothing that the room would see close.
   const isOffered = selection !== null && (detailsOpen || selection !== dismissedStore(session).getState().selection);
   if (isOffered || sheet === 'inspector' || sheet === 'health') return () => closeDetails(session);
+  if (dock.maximised) return () => restoreDock(session);
   if (dock.isOpen) return () => closeDock(session);
   const state = lessonStore(session).getState();
   if (isInCloseUp(session)) return () => leaveView(session);
@@ -118,6 +119,9 @@ export function fullScreen(session: Session): () => void {
   };
 }
 
+/** These choose a tab of the dock, move an edge, and scroll. */
+const DOCK_KEYS = /^(Arrow|Home$|End$)/;
+
 /** A button or a box keeps the focus after a click. Space and the arrows are its own only if the teacher `hasTabbed` there. */
 function meaningOf(
   session: Session,
@@ -143,6 +147,8 @@ function meaningOf(
   const isControl = place instanceof HTMLInputElement && ['range', 'radio'].includes(place.type);
   if (isControl ? key.startsWith('Arrow') : isWriting(place) && !key.startsWith('Page')) return undefined;
   if (hasTabbed && key.startsWith('Arrow') && place instanceof Element && place.matches('[data-part]:focus-visible'))
+    return undefined;
+  if (hasTabbed && DOCK_KEYS.test(key) && place instanceof Element && place.closest('[data-dock], [role=separator]'))
     return undefined;
   if (key === ' ') return hasTabbed && isPressable(place) ? undefined : playOrPause;
   if (key.toUpperCase() === 'R') return showRules;

@@ -1,4 +1,4 @@
-/** How many lines the terminal gets on the wall. */
+/** How high the dock is on the wall, until the presenter drags its edge. */
 import { useCallback, useSyncExternalStore } from 'react';
 import { AFTERWORDS } from '../../../../model/protocol/story.ts';
 import { plain } from '../../../features/terminal/paint.ts';
@@ -6,48 +6,35 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { useSession } from '../../../session/context.ts';
 import { perSession } from '../../../session/per-session.ts';
+import { useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 
-/** A command, its one line of output, and the prompt. */
+/** A command, its one line of output, and the prompt. The headline gives up that much room, so the picture keeps its size. */
 const FEWEST_ROWS = 3;
 /** The picture keeps more than half of its height. */
-export const MOST_ROWS = 10;
-/** All that the headline leaves. */
-export const MAXIMISED_ROWS = 18;
+const MOST_ROWS = 10;
 /** No more characters than these are needed to fill them. */
 const MOST_READ = 8_000;
 
-interface Fold {
-  /** The command whose output has given way to the story. */
-  readonly after?: object;
-  /** The command after which the presenter has turned to the terminal again. */
-  readonly wantedAfter?: object;
-}
+/** Pixels on a screen of 1280 × 720: of a row of the terminal, and of the pane's header with the margins. */
+const ROW = 27;
+const FRAME = 33;
 
-export const foldStore = perSession(() => createImmerStore<Fold>({}));
+const heightOf = (rows: number): number => FRAME + rows * ROW;
+
+export const LEAST_DOCK = heightOf(FEWEST_ROWS);
+
+/** `after` is the command whose output has given way to the story. */
+const foldStore = perSession(() => createImmerStore<{ readonly after?: object }>({}));
 
 /** Shrinks the terminal to its few lines until the next command. */
 export const foldTerminal = (session: Session): void =>
-  foldStore(session).setState({ after: terminalsStore(session).getState().typedAt, wantedAfter: undefined });
+  foldStore(session).setState({ after: terminalsStore(session).getState().typedAt });
 
-/** Keeps the terminal in sight until the next command or step. */
-export const wantTerminal = (session: Session): void =>
-  foldStore(session).setState({ wantedAfter: terminalsStore(session).getState().typedAt });
-
-/** Whether its command has ended and has left nothing to read, so that an answer may take its room. */
-export function isTerminalDone(session: Session): boolean {
-  const { shown, typedAt } = terminalsStore(session).getState();
-  const { after, wantedAfter } = foldStore(session).getState();
-  if (shown === undefined || typedAt?.terminal !== shown.id || typedAt === wantedAfter) return false;
-  if (shown.waitsFor !== 'command') return false;
-  const { length } = linesSinceCommand(session);
-  // The first line is the command, and the last one the next prompt.
-  return typedAt === after || length === 2 || (length > 2 && hasChangedSinceCommand(session));
-}
-
-/** Renders again when the terminal, the story or the presenter changes what is read. */
-export function useStrip<Value>(read: (session: Session) => Value): Value {
+/** In pixels on a screen of 1280 × 720. A terminal alone is as high as its last output needs. */
+export function useDockHeight(): number {
   const session = useSession();
+  const hasOnlyTerminal = useView(({ dock }) => dock.panes.every((tool) => tool === 'terminal'));
   const subscribe = useCallback(
     (onChange: () => void) => {
       const stops = [terminalsStore(session), foldStore(session), session.story].map((one) => one.subscribe(onChange));
@@ -57,18 +44,18 @@ export function useStrip<Value>(read: (session: Session) => Value): Value {
     },
     [session],
   );
-  return useSyncExternalStore(subscribe, () => read(session));
+  return heightOf(useSyncExternalStore(subscribe, () => (hasOnlyTerminal ? rowsNow(session) : MOST_ROWS)));
 }
 
 /** The output of a command that only reads, or that fails, is the answer. After a change, the headline and the picture are. */
-export function rowsNow(session: Session): number {
+function rowsNow(session: Session): number {
   const { shown, typedAt, size } = terminalsStore(session).getState();
-  if (shown?.editor) return MAXIMISED_ROWS;
+  if (shown?.editor) return MOST_ROWS;
   if (shown === undefined || typedAt?.terminal !== shown.id) return FEWEST_ROWS;
   if (typedAt === foldStore(session).getState().after || hasChangedSinceCommand(session)) return FEWEST_ROWS;
   const lines = linesSinceCommand(session);
   const rows = lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / (size?.columns ?? 80))), 0);
-  return Math.min(MAXIMISED_ROWS, Math.max(FEWEST_ROWS, rows));
+  return Math.min(MOST_ROWS, Math.max(FEWEST_ROWS, rows));
 }
 
 function linesSinceCommand(session: Session): string[] {
