@@ -43,11 +43,10 @@ export async function chooseUnderMore(page: Page, name: string): Promise<void> {
   await menuItem(page, name).click();
 }
 
-/** The button Next, while a story has a step to come. */
+/** The button Next, while a story has a step to come. Before a long wait it is called Skip. */
 export const nextStep = (page: Page, language?: string): Locator =>
   lowerBar(page, language).getByRole('button', {
-    name: say('story-controls.next', {}, language),
-    exact: true,
+    name: pattern`^(${say('story-controls.next', {}, language)}|${say('story-controls.skip', {}, language)})$`,
     disabled: false,
   });
 

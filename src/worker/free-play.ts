@@ -56,7 +56,7 @@ export class FreePlay {
     else if (order?.do !== 'guard' || order.isOn) this.lessonInputs = undefined;
   }
 
-  private get isOn(): boolean {
+  get isOn(): boolean {
     return this.isAskedFor || this.lessonInputs !== undefined;
   }
 
@@ -158,8 +158,9 @@ export class FreePlay {
     const { cluster } = history;
     if (!player.playing || player.speed !== 'story' || player.story.id === undefined || history.isPast) return;
     if (!beginsAction(history, input)) return;
+    const finishedAt = player.isCountingDown ? cluster.now : player.story.lastEndBy(history, cluster.now + FINISHED_MS);
     // Two actions at the same instant would share a story.
-    const end = Math.max(player.story.lastEndBy(history, cluster.now + FINISHED_MS), (history.lastActAt ?? 0) + 1);
+    const end = Math.max(finishedAt, (history.lastActAt ?? 0) + 1);
     if (end > cluster.now && !isRefusedAt(history, end, input)) history.advanceTo(end);
   }
 }

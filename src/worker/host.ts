@@ -133,6 +133,7 @@ export class Host {
     });
     player.isVisited = () => this.bridgeClients.haveTime;
     player.story.recorded = (history, since) => this.answerer.storyFrom(history, since);
+    player.hasCountdowns = () => this.freePlay.isOn;
     player.hasBursts = () => this.freePlay.hasBursts;
   }
 
@@ -443,8 +444,12 @@ export class Host {
     const { story } = this.player;
     if (history === undefined || ((to === 'next' || to === 'onward') && this.bridgeClients.haveTime)) return;
     if (to === 'onward') {
-      // The page's timer may have run out just as a burst began.
-      if (!story.isInBurst) this.player.goOn(history, 1, isStill);
+      // The page's timer may have run out just as a burst began, and it runs during a countdown too.
+      if (!story.isInBurst && !this.player.isCountingDown) this.player.goOn(history, 1, isStill);
+      return;
+    }
+    if (to === 'skip') {
+      this.player.skipWait(isStill);
       return;
     }
     story.noteStepping();

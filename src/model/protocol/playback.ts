@@ -31,6 +31,18 @@ export interface Progress {
   readonly done: number;
 }
 
+/** A long wait before a step of the story, which the cluster goes through in real time. */
+export interface Countdown {
+  /** The place of that step. */
+  readonly beat: number;
+  /** Virtual time at which the wait is over. */
+  readonly until: number;
+  /** The reader wants results first, so the page may skip it for them. */
+  readonly isUnwanted?: boolean;
+  /** The story has gone on, and is passing over the rest of it. */
+  readonly isEnding?: true;
+}
+
 export interface Playback {
   /** The cluster has as many objects as the page can hold. */
   readonly isFull?: boolean;
@@ -42,6 +54,7 @@ export interface Playback {
   readonly skipped?: { readonly from: number; readonly to: number };
   /** The current step of the latest story; absent when no story covers this time. */
   readonly told?: Told;
+  readonly countdown?: Countdown;
   /** It follows another page; `roughly` when that runs another version of the engine. */
   readonly led?: 'exactly' | 'roughly';
 }

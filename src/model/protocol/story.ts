@@ -89,8 +89,11 @@ export interface Told {
   readonly isRushed?: true;
 }
 
-/** The reader asks for a beat, or for the one at a place. With `onward`, the story goes on because its sentence has been read. */
-export type BeatWanted = 'next' | 'previous' | 'onward' | number;
+/**
+ * The reader asks for a beat, or for the one at a place. With `onward`, the story goes on because its sentence has been
+ * read, and with `skip`, because the reader does not want to wait for the end of a countdown.
+ */
+export type BeatWanted = 'next' | 'previous' | 'onward' | 'skip' | number;
 
 /** A command ends a moment after its write. The steps that it has passed by no more than this are still told. */
 export const LATE_STEP_MS = 100;

@@ -99,6 +99,7 @@ function receiveFrame(session: Session, { frame, epoch, playback: state, place, 
   playback.setState({
     ...state,
     told,
+    countdown: state.countdown,
     led: state.led,
     isFull: state.isFull,
     skips: skipped ? [...skips.slice(-KEPT_SKIPS), skipped] : skips,

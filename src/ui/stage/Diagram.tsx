@@ -20,6 +20,7 @@ import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
 
 export { useAnswers } from '../session/use-answers.ts';
+export { Awaited, Countdown, SkipButton } from './band/countdown/late.tsx';
 export { HowItHappened } from './band/HowItHappened.tsx';
 export { LegendPanel } from './band/Legend.tsx';
 export { Named } from './band/Named.tsx';

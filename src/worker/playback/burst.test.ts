@@ -30,6 +30,8 @@ class Reader extends TestHost {
 
   readOn(): string | undefined {
     this.send({ type: 'beat', to: 'onward' });
+    this.pass(100);
+    if (this.frame.playback.countdown) this.send({ type: 'beat', to: 'skip' });
     return this.stop();
   }
 }

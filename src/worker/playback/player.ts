@@ -1,8 +1,10 @@
 import type { Message } from '../../engine/cluster.ts';
 import type { Forward } from '../../model/protocol/forward.ts';
 import type { Playback, Speed } from '../../model/protocol/playback.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import type { History } from '../../runs/history/history.ts';
 import { FastForward } from './fast-forward.ts';
+import { LongWaits } from './long-waits.ts';
 import { type Skip, skipOf } from './pace.ts';
 import { Results } from './results.ts';
 import type { StoryPart } from './story-lines.ts';
@@ -39,7 +41,10 @@ export class Player {
   isVisited: () => boolean = () => false;
   /** Whether the steps between two waits of the cluster play through as a burst while the clock runs. */
   hasBursts: () => boolean = () => false;
+  /** Whether a long wait is a countdown. Otherwise a script sets the pace, and the story passes over every wait. */
+  hasCountdowns: () => boolean = () => false;
   readonly story: Storyteller;
+  private readonly waits: LongWaits;
   readonly results = new Results();
   private readonly fastForward: FastForward;
   /** Change it with `setSpeed`. */
@@ -53,6 +58,7 @@ export class Player {
 
   constructor(tell: (part: StoryPart) => void, nothingAhead = (): void => {}) {
     this.story = new Storyteller(tell);
+    this.waits = new LongWaits(this.story);
     this.fastForward = new FastForward({
       findStory: (history) => this.findStory(history),
       tellFromHere: (history) => {
@@ -73,11 +79,15 @@ export class Player {
 
   /**
    * A story waits for its reader, and at its end time stands still. But a command that still runs is not to wait, nor
-   * are users when nothing is left to tell: then time goes on as theirs does.
+   * are users when nothing is left to tell, nor a countdown: then time goes on as theirs does.
    */
   private isWaitedFor(history: History): boolean {
     if (this.speed !== 'story' || !this.playing) return false;
-    return this.hasCommandToRun(history) || (this.story.isTold && history.cluster.isAsked);
+    return this.isCountingDown || this.hasCommandToRun(history) || (this.story.isTold && history.cluster.isAsked);
+  }
+
+  get isCountingDown(): boolean {
+    return this.speed === 'story' && this.waits.handoverAt !== undefined && this.hasCountdowns() && !this.isVisited();
   }
 
   /** A command whose output the reader has seen already leaves the clock to its story. */
@@ -175,10 +185,19 @@ export class Player {
     if (still !== undefined && !this.isVisited()) this.goOn(history, told + 1, still);
   }
 
-  /** The story goes on by itself. */
+  /** The story goes on by itself, as far as a long wait. */
   goOn(history: History, beats: number, still: boolean): void {
-    this.story.goOn(beats, still);
+    const waitsBefore = (beat: Beat): boolean =>
+      this.hasCountdowns() && this.waits.beginsBefore(beat, history.cluster.now);
+    this.story.goOn(beats, still, waitsBefore);
     if (this.playing && this.hasBursts()) this.story.runOn(history);
+  }
+
+  /** Passes over the rest of the countdown. A request that comes just after its end must not skip the step as well. */
+  skipWait(still: boolean): void {
+    if (!this.isCountingDown) return;
+    this.waits.end();
+    this.story.goOn(1, still);
   }
 
   get isInStory(): boolean {
@@ -215,6 +234,10 @@ export class Player {
       this.advanceCommand(history, command, realMs, stop);
       return;
     }
+    if (this.isCountingDown && this.playing) {
+      this.countDown(history, realMs, stop);
+      return;
+    }
     const wasBusy = story.isBusy;
     const keepsCommandWaiting = wasBusy && !story.isMoving && this.playing && this.hasCommandToRun(history);
     this.lookedMs = keepsCommandWaiting ? this.lookedMs + realMs : 0;
@@ -228,6 +251,18 @@ export class Player {
       history.advanceTo(history.cluster.now + realMs * (this.speed === 'story' ? 1 : this.speed), isEnough);
       if (this.speed === 'story') this.story.keepUp(history.cluster.now);
     }
+  }
+
+  private countDown(history: History, realMs: number, stop: () => boolean): void {
+    const { story, waits } = this;
+    const { handoverAt = 0 } = waits;
+    const { now } = history.cluster;
+    if (now < handoverAt) history.advanceTo(Math.min(now + realMs, handoverAt), stop);
+    else {
+      waits.end();
+      this.goOn(history, 1, false);
+    }
+    if (story.isBusy) story.advance(history, realMs, stop);
   }
 
   /** Virtual per real time for real programs: never slower than their own clocks. */
@@ -268,8 +303,17 @@ export class Player {
     if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.positionAt(now) };
     if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
     const told = story.positionAt(now);
-    const ownRate = !story.isBusy && this.isWaitedFor(history) ? 1 : story.rate;
+    const ownRate = (!story.isBusy || this.isCountingDown) && this.isWaitedFor(history) ? 1 : story.rate;
     const rate = this.fastForward.isBusy || this.results.holdsClock ? 0 : ownRate;
-    return { playing, speed, rate, ...(skipped && { skipped }), ...(told && { told }) };
+    const wait = this.hasCountdowns() ? this.waits.countdownAt(now) : undefined;
+    const countdown = wait && { ...wait, isUnwanted: this.hasBursts() && story.mayBurst };
+    return {
+      playing,
+      speed,
+      rate,
+      ...(skipped && { skipped }),
+      ...(told && { told }),
+      ...(countdown && { countdown }),
+    };
   }
 }

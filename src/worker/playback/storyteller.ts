@@ -1,5 +1,5 @@
 import { type Foresight, Lookahead } from '../../engine/cluster.ts';
-import { LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
+import { type Beat, LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import type { History } from '../../runs/history/history.ts';
 import { Burst } from './burst.ts';
@@ -33,6 +33,8 @@ export class Storyteller {
   /** The reader has asked for the end. */
   private isRushed = false;
   private isStill = false;
+  /** While the story goes on by itself: whether it has to wait before a step. */
+  private waitsBefore: ((beat: Beat) => boolean) | undefined;
   /** The last position that was given out. */
   private said: Told | undefined;
   private look: Foresight | undefined;
@@ -164,7 +166,8 @@ export class Storyteller {
   }
 
   /** Tells the next beat, or a later one; `still`: without its motion. */
-  goOn(beats = 1, still = false): void {
+  goOn(beats = 1, still = false, waitsBefore?: (beat: Beat) => boolean): void {
+    this.waitsBefore = waitsBefore;
     this.burst = undefined;
     this.wanted += beats;
     this.isStill = still;
@@ -176,7 +179,7 @@ export class Storyteller {
   /** Lets the step that was just asked for run on into those that follow it, up to the cluster's next wait. */
   runOn(history: History): void {
     const { line } = this;
-    if (line?.telling !== 'gist' || line.isStepped || history.isPast) return;
+    if (line === undefined || !this.mayBurst || history.isPast) return;
     const asked = this.place + this.wanted;
     this.burst = new Burst(line, this.place < 0 || this.said?.isOutdated ? asked : this.place, history.cluster.now);
   }
@@ -191,6 +194,11 @@ export class Storyteller {
     if (this.line !== undefined) this.line.isStepped = true;
     this.burst = undefined;
     this.isRushed = false;
+  }
+
+  /** A reader who wants details, or has asked for a step of the present story, is told one step at a time. */
+  get mayBurst(): boolean {
+    return this.line?.telling === 'gist' && !this.line.isStepped;
   }
 
   /** Where time has to go back to for a beat that was told: its place, and its moment. */
@@ -353,6 +361,12 @@ export class Storyteller {
       history.advanceTo(until);
       this.find(history);
       this.wanted = wanted;
+      return;
+    }
+    if (this.waitsBefore?.(beat)) {
+      this.wanted = 0;
+      this.burst = undefined;
+      history.cluster.publish();
       return;
     }
     this.place++;

@@ -28,6 +28,7 @@ import { withFewerFrames } from '../../../worker/frames/fewer-frames.ts';
 import { Host } from '../../../worker/host.ts';
 import { BURST_MS, followsWait } from '../../../worker/playback/burst.ts';
 import { createCluster } from '../../session/cluster.ts';
+import { skipWait } from '../../session/countdown.ts';
 import { createSession } from '../../session/create-session.ts';
 import { followDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { loadRun } from '../../session/load-run.ts';
@@ -165,6 +166,7 @@ class Person {
     let realMs = 0;
     for (; realMs < LONGEST_STORY_MS; realMs += GLANCE_MS) {
       await pass(GLANCE_MS);
+      if (session.playback.getState().countdown) skipWait(session);
       const state = story.getState();
       if (state.told === undefined || (state.told.isShown && !hasNextBeat(state))) break;
       const said = saidIn(session, { hasDiagnosis: true });

@@ -17,10 +17,12 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
+import { useIsWaiting, useLongWait } from '../../session/countdown.ts';
 import { useDrawnView, useIsOpening, useMirror, usePlayback, useView } from '../../session/selectors.ts';
 import { headOfBurst } from '../../session/story.ts';
 import { EventLine } from './caption/EventLine.tsx';
 import { useEvent } from './caption/use-event.ts';
+import { Awaited, Countdown } from './countdown/late.tsx';
 import { Named } from './Named.tsx';
 import { useFit } from './use-fit.ts';
 import { useSaid } from './use-said.ts';
@@ -79,7 +81,10 @@ export function Words({
   const isTelling = useStore(useSession().story, ({ told }) => told !== undefined);
   const said: Said = isOpening ? { voice: 'none' } : chosen;
 
+  const wait = useLongWait();
+
   function words(): ReactNode {
+    if (wait?.followsResult === false) return <Awaited beat={wait.beat} render={stated} />;
     switch (said.voice) {
       case 'written':
         return <Lines sentence={writtenSentence(said.words)} />;
@@ -110,7 +115,9 @@ export function Words({
   return (
     <>
       <div ref={element} className={styles.words} data-sentence="">
-        {said.voice === 'step' && <Later beat={said.beat} />}
+        <Boundary isFloating>
+          {wait ? <Countdown wait={wait} /> : said.voice === 'step' && <Later beat={said.beat} />}
+        </Boundary>
         <Boundary isFloating>{words()}</Boundary>
         <Announced said={said} />
       </div>
@@ -187,7 +194,8 @@ const clause = ({ text, objects, rank = 0 }: AnswerLine, isOptional = false): Re
 /** A screen reader hears the steps and the answer, but neither a burst nor a sentence whose numbers keep changing. */
 function Announced({ said }: { readonly said: Said }): ReactNode {
   const fact = useStore(useSession().story, (state) => (headOfBurst(state) ? undefined : state.beat?.fact));
-  const text = fact && beatText(fact);
+  const isWaiting = useIsWaiting();
+  const text = isWaiting ? { lead: STORY_TEXT.waiting, rest: '' } : fact && beatText(fact);
   return (
     <p className="visually-hidden" aria-live="polite">
       {said.voice === 'answer' ? said.lines.map((line) => line.text).join(' ') : text && `${text.lead} ${text.rest}`}

@@ -17,6 +17,7 @@ import { STORY_TEXT } from '../../../kit/story-text.ts';
 import { useFadeIn } from '../../../kit/use-fade-in.ts';
 import { MEDIUM, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
+import { skipWait, useIsWaiting } from '../../../session/countdown.ts';
 import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../../session/story.ts';
 import { TEXT } from '../parts/text.ts';
@@ -57,6 +58,7 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
   const session = useSession();
   const state = useStore(session.story);
   const { story, told } = state;
+  const isWaiting = useIsWaiting();
   const place = Math.max(told?.beat ?? 0, 0) + 1;
   const count = story?.isWhole ? Math.max(place, story.beats.length) : undefined;
   return (
@@ -74,9 +76,9 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
           look="primary"
           className={styles.onward}
           disabled={!hasNextBeat(state)}
-          onClick={() => nextBeat(session)}
+          onClick={() => (isWaiting ? skipWait : nextBeat)(session)}
         >
-          {STORY_TEXT.next}
+          {isWaiting ? STORY_TEXT.skip : STORY_TEXT.next}
         </Button>
       </div>
     </>

@@ -6,7 +6,7 @@ import { unservedOf } from '../../../../model/traffic/tallies.ts';
 import { isAtEnd } from '../../../lessons/player/store.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useMirror } from '../../../session/selectors.ts';
-import { Words } from '../../../stage/Diagram.tsx';
+import { SkipButton, Words } from '../../../stage/Diagram.tsx';
 import { type Director, isDemo, sentenceOfDemo } from './director.ts';
 import { Sentence, TEXT } from './Sentence.tsx';
 
@@ -30,6 +30,7 @@ export function Caption({ director }: { readonly director: Director }): ReactNod
       {mode === 'hands-on' && (
         <div className="story" hidden={own !== undefined}>
           <Words AtRest={AtRest} hasEvents={false} ignoresPicture />
+          <SkipButton />
         </div>
       )}
     </div>

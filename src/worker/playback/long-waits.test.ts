@@ -1,0 +1,138 @@
+import { expect, it } from 'vitest';
+import '../../engine/index.ts';
+import web from '../../examples/web.yaml?raw';
+import type { Act } from '../../model/protocol/act.ts';
+import type { Countdown } from '../../model/protocol/playback.ts';
+import { TestHost } from '../test-host.ts';
+import { LONG_WAIT_MS } from './long-waits.ts';
+
+const PLUG: Act = { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } };
+const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
+
+/** Reads each step for a few seconds, and then lets the story go on, as the page does. */
+class Reader extends TestHost {
+  constructor({ isOn = true, isBrisk = false } = {}) {
+    super({ seed: 1, workers: 2 });
+    this.send({ type: 'freePlay', isOn, isBrisk });
+    this.act({ act: 'apply', text: web });
+    this.send({ type: 'runUntilIdle' });
+    this.pass();
+  }
+
+  get countdown(): Countdown | undefined {
+    return this.frame.playback.countdown;
+  }
+
+  get step(): string | undefined {
+    return this.beats[this.told?.beat ?? -1]?.fact.say;
+  }
+
+  act(input: Act): this {
+    this.send({ type: 'input', id: 0, input, still: false });
+    return this;
+  }
+
+  /** Until a countdown begins or the story ends. */
+  readOn(): this {
+    for (let steps = 0; steps < 40; steps++) {
+      this.pass(5_000);
+      if (this.countdown !== undefined || (this.told?.isShown && this.told.beat === this.beats.length - 1)) break;
+      this.send({ type: 'beat', to: 'onward' });
+    }
+    return this;
+  }
+
+  /** How far the clock goes in so much real time. */
+  runFor(realMs: number): number {
+    const { now } = this;
+    this.send({ type: 'beat', to: 'onward' });
+    this.pass(realMs);
+    return this.now - now;
+  }
+}
+
+it.each([false, true])('the five minutes before an eviction pass in real time; results first: %s', (isBrisk) => {
+  const reader = new Reader({ isBrisk }).act(PLUG).readOn();
+  const { until, beat, isUnwanted } = reader.countdown!;
+  expect([reader.beats[beat]?.fact.say, isUnwanted]).toEqual(['pods-given-up', isBrisk]);
+  expect(until - reader.now).toBeGreaterThan(290_000);
+  expect(reader.runFor(20_000) / 1_000).toBeCloseTo(20, 0);
+  expect(reader.frame.playback.rate).toBe(1);
+
+  reader.pass(until - reader.now + 5_000);
+  expect([reader.countdown, reader.step]).toEqual([undefined, 'pods-given-up']);
+  expect(reader.now - until).toBeLessThan(1_000);
+});
+
+it('Skip runs the countdown down, and a second one skips nothing', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  reader.send({ type: 'beat', to: 'skip' });
+  reader.pass(300);
+  expect(reader.countdown?.isEnding).toBe(true);
+  reader.send({ type: 'beat', to: 'skip' });
+  reader.pass();
+  expect([reader.countdown, reader.step]).toEqual([undefined, 'pods-given-up']);
+});
+
+it('a pause stops the countdown, and going forward shortens it', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { countdown } = reader;
+  reader.send({ type: 'pause' });
+  expect(reader.runFor(5_000)).toBe(0);
+  reader.send({ type: 'play' });
+  reader.send({ type: 'forward', by: 60_000 });
+  expect(reader.runFor(5_000) / 1_000).toBeCloseTo(65, 0);
+  expect(reader.countdown).toEqual(countdown);
+});
+
+it.each([200_000, 40_000, 12_000])('a command leaves the countdown alone when %i ms are left', (leftMs) => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { until } = reader.countdown!;
+  reader.send({ type: 'forward', by: until - leftMs - reader.now });
+  reader.pass(100);
+  const { now } = reader;
+  reader.act(typed('kubectl get pods')).pass(2_000);
+  reader.runFor(2_000);
+  expect(reader.ask({ ask: 'terminal', id: '1', since: 0 })?.text).toMatch(/web-\S+ +1\/1/);
+  expect(reader.now - now).toBeLessThan(4_500);
+  expect(reader.countdown?.until).toBeCloseTo(until, -3);
+});
+
+it('a command that waits still ends at once', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { until } = reader.countdown!;
+  reader.act(typed('sleep 400')).pass(1_000);
+  expect(reader.now).toBeGreaterThan(until);
+  expect(reader.countdown).toBeUndefined();
+});
+
+it('a repair ends the countdown', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { until } = reader.countdown!;
+  reader.act({ act: 'heal' }).readOn();
+  expect(reader.countdown).toBeUndefined();
+  expect(reader.now).toBeLessThan(until);
+});
+
+it('a script, as in an embed or a lesson, keeps its pace', () => {
+  const reader = new Reader({ isOn: false }).act(PLUG).readOn();
+  expect(reader.now).toBeGreaterThan(350_000);
+  expect(reader.said.filter((one) => one.type === 'frame' && one.playback.countdown)).toEqual([]);
+});
+
+it.each([
+  'kubectl set image deployment/web *=nginx:1.288',
+  'kubectl create deployment other --image=nope',
+  'kubectl run crashes --image=busybox -- false',
+  'kubectl create cronjob report --image=busybox --schedule="*/5 * * * *" -- date',
+])('the clock jumps over no minute by itself after `%s`', (line) => {
+  const reader = new Reader({ isBrisk: true });
+  reader.act(typed(line));
+  let skippedMs = 0;
+  const { now, realMs } = reader;
+  while (reader.readOn().countdown !== undefined) {
+    skippedMs += reader.countdown!.until - reader.now;
+    reader.send({ type: 'beat', to: 'skip' });
+  }
+  expect(reader.now - now - skippedMs - (reader.realMs - realMs)).toBeLessThan(LONG_WAIT_MS);
+});
