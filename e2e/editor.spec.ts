@@ -140,9 +140,9 @@ test('an example opens beside an applied text, which an undo makes a draft again
   await page.getByRole('searchbox', { name: say('editor.search') }).fill('cronjob');
   await page.keyboard.press('Enter');
   await expect(manifestEditor(page)).toContainText('kind: CronJob');
-  await tab(page, 'nginx.yaml').click();
+  await tab(page, 'manifest.yaml').click();
   await undo(page);
-  await expect(tab(page, 'nginx.yaml', { isDraft: true })).toBeVisible();
+  await expect(tab(page, 'manifest.yaml', { isDraft: true })).toBeVisible();
   await expect(manifestEditor(page)).toContainText('# mine');
   await expect(applySummary(page)).toBeHidden();
 });

@@ -90,7 +90,8 @@ function takeTexts(session: Session): () => void {
     return true;
   };
   if (!take() && draftsStore(session).getState().tabs.length === 0) {
-    const [first = { path: 'nginx.yaml', text: FIRST_TEXT, isUntouched: true }] = releasedDrafts();
+    // Its name has to suit whatever is pasted over the example.
+    const [first = { path: 'manifest.yaml', text: FIRST_TEXT, isUntouched: true }] = releasedDrafts();
     draftsStore(session).setState({ tabs: [first], active: first.path });
   }
   return session.view.subscribe(take);
