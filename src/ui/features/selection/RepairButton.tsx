@@ -49,16 +49,20 @@ export function RepairButton({ repair, finding, title, small, onAct }: RepairBut
 
 interface RepairOfSaidProps {
   readonly said: Said;
+  /** There is room to say that a repair is still being looked for. */
+  readonly showsSearch?: boolean;
   /** It gets the equivalent command, which is empty if there is none. With it, no file is corrected. */
   onRepair?(command: string): void;
 }
 
 /** The repair of the finding that a sentence is about, if there is one. */
-export function RepairOfSaid({ said, onRepair }: RepairOfSaidProps): ReactNode {
+export function RepairOfSaid({ said, showsSearch, onRepair }: RepairOfSaidProps): ReactNode {
   const { answer } = answerStore(useSession()).getState();
-  const finding = findingIn(said, useDiagnosis().findings, answer?.findings);
+  const { findings, isForecasting } = useDiagnosis();
+  const finding = findingIn(said, findings, answer?.findings);
   const { repair } = useProspect(finding);
-  if (repair === undefined) return null;
+  const isSearching = showsSearch && isForecasting && finding !== undefined;
+  if (repair === undefined) return isSearching && <span className={styles.searching}>{TEXT.searchingRepair}</span>;
   const onAct = (): void => onRepair?.(repair.command ?? commandLineOfAll(repair.acts));
   return <RepairButton repair={repair} finding={onRepair ? undefined : finding} title={repair.command} onAct={onAct} />;
 }

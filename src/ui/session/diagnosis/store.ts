@@ -28,6 +28,8 @@ export interface DiagnosisState extends Diagnosis {
   readonly prognoses: readonly Prognosis[];
   /** Those that have worked in a copy, by the ids of their findings. They may be from the forecast before the present one. */
   readonly repairs: Readonly<Record<string, Repair>>;
+  /** The first forecast for these findings is under way. */
+  readonly isForecasting?: boolean;
   /** The reader has dismissed the objects that were refused up to this virtual time. */
   readonly dismissedAt?: number;
 }

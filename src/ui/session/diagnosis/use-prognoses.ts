@@ -97,7 +97,7 @@ async function runRound(session: Session, situation: string): Promise<void> {
     const { blame, findings } = store.getState();
     const lasting = timeline === rounds.timeline ? findings.filter(({ id }) => id in blame.changes) : [];
     const changes = Object.fromEntries(lasting.map(({ id, changes = [] }) => [id, changes]));
-    store.setState({ prognoses: [], blame: { ...NO_BLAME, changes, merged: lasting.length > 0 ? blame.merged : {} } });
+    store.setState({ prognoses: [], isForecasting: situation !== '', blame: { ...NO_BLAME, changes, merged: lasting.length > 0 ? blame.merged : {} } });
   }
   Object.assign(rounds, { situation, timeline, beganAt: mirror.now, isCutShort: false });
   if (situation === '') return;
@@ -105,7 +105,9 @@ async function runRound(session: Session, situation: string): Promise<void> {
   while (round === rounds.number && !closed.aborted) {
     rounds.isCutShort = rounds.readers === 0;
     const answer = rounds.isCutShort ? null : await source.query({ ask: 'prognoses', round });
-    if (!answer || round !== rounds.number) return;
+    if (round !== rounds.number) return;
+    if (!answer || answer.isDone) store.setState({ isForecasting: false });
+    if (!answer) return;
     const { blame, prognoses, isDone } = answer;
     const shown = store.getState();
     if (blame && JSON.stringify(blame) !== JSON.stringify(shown.blame)) store.setState({ blame });

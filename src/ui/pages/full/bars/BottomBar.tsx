@@ -1,4 +1,6 @@
-import { lazy, type ReactNode } from 'react';
+import { createContext, lazy, type ReactNode, use, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { OpenDock } from '../../../features/dock/OpenDock.tsx';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
@@ -15,7 +17,15 @@ import { TimeControls } from './TimeControls.tsx';
 
 const loadVerdict = () => import('./Verdict.tsx');
 const AtRest = lazy(loadVerdict);
-const Repair = lazy(async () => ({ default: (await loadVerdict()).RepairOfSaid }));
+const RepairOfSaid = lazy(async () => ({ default: (await loadVerdict()).RepairOfSaid }));
+
+/** The one thing to do stands after the bar's other buttons. A phone has room for it only beside the sentence. */
+const RepairSlot = createContext<HTMLElement | null>(null);
+
+function Repair({ said }: { readonly said: Said }): ReactNode {
+  const slot = use(RepairSlot);
+  return slot ? createPortal(<RepairOfSaid said={said} showsSearch />, slot) : <RepairOfSaid said={said} />;
+}
 
 const INVITATION = { lead: DIAGRAM.idleLead, rest: DIAGRAM.idleRest };
 
@@ -36,6 +46,7 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
   // A phone has the tools in its menu.
   const isPhone = useMedia(PHONE);
   const hasPanel = useView(({ sheet }) => sheet === 'dock' || (hasTasks && (isWorking || sheet === 'guide')));
+  const [repairSlot, setRepairSlot] = useState<HTMLElement | null>(null);
   return (
     <section aria-label={TEXT.lowerBar}>
       <TimelineLanes />
@@ -43,16 +54,19 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
         <Timeline />
         <TimeControls hasLesson={hasLesson} />
         <div className={styles.words}>
+          <RepairSlot value={repairSlot}>
           <Words
             invitation={INVITATION}
             AtRest={isRunning ? AtRest : undefined}
             Beside={isRunning && !hasLesson ? Repair : undefined}
             isScripted={hasLesson}
           />
+          </RepairSlot>
         </div>
         <div className={styles.onwards}>
           {!isPhone && <OpenDock />}
           <HowItHappened />
+          {!isPhone && <div ref={setRepairSlot} className={styles.repair} />}
           <Boundary isFloating>
             <NextThing hasLesson={hasLesson} />
           </Boundary>
