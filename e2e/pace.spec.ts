@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { clockButton, lowerBar } from './bars.ts';
 import { webService } from './free-play.ts';
-import { button, openCluster } from './locators.ts';
+import { button, commandLine, openCluster, plug, service } from './locators.ts';
 import { pattern, say } from './words.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -29,4 +29,22 @@ test('quick steps play through to their answer, unless the reader has chosen the
   await clockButton(page).click();
   await expect(choice('gist')).toBeChecked();
   await expect(choice('results')).not.toBeChecked();
+});
+
+test('Results first skips a long wait, but not while somebody types', async ({ page }) => {
+  const countdown = lowerBar(page).getByRole('timer');
+  await page.goto('index.html?shop&view=map&seed=1');
+  await expect(service(page, 'shop', 3)).toBeVisible();
+  await plug(page, 'kind-worker2').click();
+  await commandLine(page).fill('kubectl get');
+  await expect(countdown).toContainText(/^4:5\d/, { timeout: 60_000 });
+  await expect(lowerBar(page)).toContainText('tolerationSeconds: 300');
+  await expect(button(lowerBar(page), say('story-controls.skip'))).toBeVisible();
+  // By then, an empty prompt would have let it be skipped.
+  await expect(countdown).toContainText(/^4:4[0-7]/, { timeout: 60_000 });
+  await expect(countdown).toContainText(say('story-controls.toWait'));
+
+  await commandLine(page).fill('');
+  await expect(clockButton(page)).toContainText(/^6:/, { timeout: 60_000 });
+  await expect(countdown).toBeHidden();
 });

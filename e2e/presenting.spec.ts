@@ -2,8 +2,9 @@ import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/texts/lesson-files.ts';
 import { lowerBar, skipToResult, storyPlace } from './bars.ts';
+import { pane, toolTab } from './dock.ts';
 import { builtIn, shown, stopAt, taskText } from './lesson-text.ts';
-import { apiServer } from './locators.ts';
+import { apiServer, plug } from './locators.ts';
 import { textBelow } from './text-size.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -152,12 +153,55 @@ test.describe('from the back row', () => {
     await expect.poll(heightOfTerminal).toBeGreaterThan(250);
     const output = (await terminal.boundingBox())!;
     const picture = (await page.locator('[data-view]').boundingBox())!;
-    expect(picture.y).toBeGreaterThanOrEqual(output.y + output.height - 1);
+    expect(picture.y + picture.height).toBeLessThanOrEqual(output.y + 1);
     expect(picture.height).toBeGreaterThan(250);
     await button(page, say('dock.maximise')).click();
     await expect.poll(heightOfTerminal).toBeGreaterThan(500);
     await button(page, say('dock.restore')).click();
     await expect.poll(heightOfTerminal).toBe(output.height);
+  });
+
+  test('a demo has the whole dock, and waits for its presenter before an eviction', async ({ page }) => {
+    await page.goto('index.html?shop');
+    await expect(page.locator('[data-part^="Pod/default/shop"]').first()).toBeVisible();
+    await page.keyboard.press('p');
+    await expect(page.locator('header[data-live]')).toBeVisible();
+    await page.keyboard.press('t');
+    await expect(page.locator('[data-prompt]')).toBeFocused();
+    await expect(toolTab(page, 'editor')).toBeVisible();
+    await plug(page, 'kind-worker2').click();
+    await expect(told(page)).toBeVisible();
+    await button(page, say('story-controls.forward')).click();
+    await page.getByRole('menuitem', { name: say('story-controls.byMinutes', { minutes: 1 }) }).click();
+    await expect(page.getByRole('timer')).toContainText(/^4:\d\d/, { timeout: 60_000 });
+    await expect(wall(page).locator('header')).toContainText('tolerationSeconds: 300');
+    await isReadable(page);
+
+    const top = async (): Promise<number> => (await pane(page, 'terminal').boundingBox())?.y ?? 0;
+    const before = await top();
+    await toolTab(page, 'terminal').focus();
+    await page.keyboard.press('Shift+Tab');
+    await expect(page.getByRole('separator', { name: say('dock.height') })).toBeFocused();
+    await page.keyboard.press('ArrowUp');
+    await expect.poll(top).toBeLessThan(before - 20);
+    await button(page, say('dock.split')).press('Enter');
+    await page.getByRole('menuitem', { name: say('dock.tools.events') }).press('Enter');
+    await expect(pane(page, 'events')).toBeVisible();
+    const picture = (await page.locator('[data-view]').boundingBox())!;
+    expect(picture.y + picture.height).toBeLessThanOrEqual(await top());
+    await button(page, say('dock.closeTool', { tool: say('dock.tools.events') })).press('Enter');
+    await expect(pane(page, 'events')).toBeHidden();
+    await button(page, say('dock.maximise')).press('Enter');
+    await expect.poll(top).toBeLessThan(150);
+    await page.keyboard.press('Escape');
+    await expect.poll(top).toBeGreaterThan(400);
+    await page.keyboard.press('Escape');
+    await expect(pane(page, 'terminal')).toBeHidden();
+
+    await expect(page.getByRole('timer')).toContainText(say('story-controls.toWait'));
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('timer')).toBeHidden();
+    await expect(wall(page).locator('nav time')).toHaveText(/^06:/);
   });
 
   // `LESSONS=. npx playwright test presenting -g experiment` tries all lessons that have one.
@@ -258,7 +302,7 @@ test.describe('from the back row', () => {
     await expect(tools).toContainText(say('app/presenter.paused'));
   });
 
-  test('a detour keeps its picture below the terminal, waits after a step back, and ends last', {
+  test('a detour keeps its picture above the terminal, waits after a step back, and ends last', {
     tag: '@long',
   }, async ({ page }) => {
     test.slow();
@@ -290,9 +334,9 @@ test.describe('from the back row', () => {
     await expect(page.locator('header [data-overflows]')).toHaveCount(0);
     await expect(picture).toHaveAttribute('data-view', view);
     await expect(owner).toBeInViewport({ ratio: 1 });
-    expect(await picture.boundingBox()).toEqual(room);
+    expect(await picture.boundingBox()).toMatchObject({ width: room?.width, height: room?.height });
     const headline = page.locator('[data-answer] > p').first();
-    await expect(headline).toHaveCSS('font-size', /^3[4-8]/);
+    await isReadable(page);
 
     await prompt.fill('kubectl get pods');
     await page.keyboard.press('Enter');

@@ -13,6 +13,8 @@ import type { Session } from '../../../session/session.ts';
 const FEWEST_ROWS = 3;
 /** The picture keeps more than half of its height. */
 const MOST_ROWS = 10;
+/** Any other tool, and a split dock, is as high as so many. */
+const TOOL_ROWS = 8;
 /** No more characters than these are needed to fill them. */
 const MOST_READ = 8_000;
 
@@ -44,7 +46,7 @@ export function useDockHeight(): number {
     },
     [session],
   );
-  return heightOf(useSyncExternalStore(subscribe, () => (hasOnlyTerminal ? rowsNow(session) : MOST_ROWS)));
+  return heightOf(useSyncExternalStore(subscribe, () => (hasOnlyTerminal ? rowsNow(session) : TOOL_ROWS)));
 }
 
 /** The output of a command that only reads, or that fails, is the answer. After a change, the headline and the picture are. */
