@@ -97,7 +97,11 @@ async function runRound(session: Session, situation: string): Promise<void> {
     const { blame, findings } = store.getState();
     const lasting = timeline === rounds.timeline ? findings.filter(({ id }) => id in blame.changes) : [];
     const changes = Object.fromEntries(lasting.map(({ id, changes = [] }) => [id, changes]));
-    store.setState({ prognoses: [], isForecasting: situation !== '', blame: { ...NO_BLAME, changes, merged: lasting.length > 0 ? blame.merged : {} } });
+    store.setState({
+      prognoses: [],
+      isForecasting: situation !== '',
+      blame: { ...NO_BLAME, changes, merged: lasting.length > 0 ? blame.merged : {} },
+    });
   }
   Object.assign(rounds, { situation, timeline, beganAt: mirror.now, isCutShort: false });
   if (situation === '') return;

@@ -55,12 +55,12 @@ export function BottomBar({ hasLesson, hasTasks }: BottomBarProps): ReactNode {
         <TimeControls hasLesson={hasLesson} />
         <div className={styles.words}>
           <RepairSlot value={repairSlot}>
-          <Words
-            invitation={INVITATION}
-            AtRest={isRunning ? AtRest : undefined}
-            Beside={isRunning && !hasLesson ? Repair : undefined}
-            isScripted={hasLesson}
-          />
+            <Words
+              invitation={INVITATION}
+              AtRest={isRunning ? AtRest : undefined}
+              Beside={isRunning && !hasLesson ? Repair : undefined}
+              isScripted={hasLesson}
+            />
           </RepairSlot>
         </div>
         <div className={styles.onwards}>
