@@ -65,6 +65,20 @@ describe('the answer to the last action', () => {
     expect(host.standing.answer?.clauses.filter(({ at }) => at > host.now)).toEqual([]);
   });
 
+  it('is not pushed aside by the retries of an earlier action', () => {
+    const host = withApp('story');
+    for (const line of ['kubectl set image deployment/web nginx=nginx:1.161', 'docker stop kind-worker']) {
+      host.input(typing(line));
+      host.pass();
+      host.send({ type: 'runUntilIdle' });
+      host.pass();
+    }
+    const steps = host.beats.map(({ fact }) => fact.say);
+    expect(steps[0]).toBe('broken');
+    expect(steps).not.toContain('image-missing');
+    expect(steps).not.toContain('rollout-stuck');
+  });
+
   it('ends with the next click', () => {
     const host = withApp();
     host.input(CORDON);

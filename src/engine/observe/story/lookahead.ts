@@ -5,6 +5,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
 import { hasLooseEnds, unfinishedIn } from './apps.ts';
 import { Causes } from './causes.ts';
+import { retriesOldPull } from './failed-pulls.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import type { Happening } from './happening.ts';
@@ -64,6 +65,7 @@ export class Lookahead {
   private readonly outline: Outline | undefined;
   private readonly mountedFiles: MountedFiles | undefined;
   private readonly leadsToAnswer: boolean;
+  private readonly isOldNews: ((happening: Happening) => boolean) | undefined;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
@@ -101,6 +103,7 @@ export class Lookahead {
     const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
     this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
     this.requests = new RequestWatch(copy);
+    this.isOldNews = leadsToAnswer ? retriesOldPull(this.scene) : undefined;
     this.mountedFiles = leadsToAnswer ? new MountedFiles(this.scene) : undefined;
     this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished);
     this.periodicWork = new PeriodicWork(this.scene);
@@ -162,6 +165,7 @@ export class Lookahead {
 
   private take(happening: Happening): void {
     const { what, at, message, key = '' } = happening;
+    if (this.isOldNews?.(happening)) return;
     // The page shows a write when etcd has committed it, which is before it reports it.
     if (what === 'requests') this.changes.push(this.requests.changedAt);
     else if (what !== 'event' && !this.scene.isOfCrashLoop(happening))
