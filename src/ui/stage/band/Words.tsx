@@ -145,7 +145,8 @@ function useBridged(said: Said, isAwaiting: boolean): Said {
     return () => clearTimeout(timer);
   }, [isAwaiting]);
   if (!isAwaiting) return said;
-  if (!isOverdue) return last.current.voice === 'none' ? said : last.current;
+  // An answer ends with the next change.
+  if (!isOverdue) return last.current.voice === 'none' || last.current.voice === 'answer' ? said : last.current;
   return said.voice === 'none' ? { voice: 'picture', words: { lead: TEXT.timePasses, rest: '' } } : said;
 }
 
