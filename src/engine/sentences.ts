@@ -1,7 +1,8 @@
 import type * as model from '../model/cluster.ts';
 import type * as answers from '../model/protocol/answer.ts';
 import * as diagnosis from '../model/protocol/diagnosis.ts';
-import { type ClauseWords, clauseWordsIn, fitting } from '../words/answers.ts';
+import { type Chosen, type ClauseWords, paragraphFrom, partsOf } from '../words/answer-parts.ts';
+import { answerWordsIn } from '../words/answers.ts';
 import { NO_TRANSLATION } from '../words/catalogue.ts';
 import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
 import { type FindingWords, findingWordsIn } from '../words/findings.ts';
@@ -84,7 +85,9 @@ export interface Clause extends answers.Clause {
 
 /** What a change leads to. */
 export interface Answer {
-  /** At most 40 words. */
+  /** The decisive point, in at most 14 words. */
+  readonly headline: string;
+  /** The same with how it comes about, in at most 40 words. */
   readonly sentence: string;
   /** What the sentence says, in its order. */
   readonly facts: readonly Clause[];
@@ -148,13 +151,14 @@ let clauseWords: ClauseWords | undefined;
 
 export function answer({ clauses, until }: answers.Answer): Answer {
   findingWords ??= findingWordsIn(NO_TRANSLATION, say);
-  clauseWords ??= clauseWordsIn(NO_TRANSLATION, findingWords.sentence);
+  clauseWords ??= answerWordsIn(NO_TRANSLATION, findingWords.sentence).clause;
   const words = clauseWords;
-  const said = (clause: answers.Clause): Clause => ({ ...clause, sentence: words(clause) });
-  const chosen = fitting(clauses, words);
-  const facts = [...chosen.values()].map(said);
-  const more = clauses.filter((clause) => !chosen.has(clause)).map(said);
-  return { sentence: facts.map(({ sentence }) => sentence).join(' '), facts, more, until };
+  const textOf = (chosen: Chosen<answers.Clause>): string => [...chosen.values()].map(words).join(' ');
+  const parts = partsOf(clauses, words);
+  const chosen = paragraphFrom(clauses, parts, words);
+  const facts = [...chosen].map(([clause, version]) => ({ ...clause, sentence: words(version) }));
+  const more = clauses.flatMap((clause) => (chosen.has(clause) ? [] : { ...clause, sentence: words(clause) }));
+  return { headline: textOf(parts.headline), sentence: textOf(chosen), facts, more, until };
 }
 
 export const consequences = ({ list, more }: model.Consequences): Consequences => ({

@@ -1,4 +1,4 @@
-/** What the answer to a change can say. Each fact is one short sentence that makes sense without the others. */
+/** What the answer to a change can say. Each fact is one sentence that can be a headline by itself. */
 import type { FindingFact, OneOf, Speaker } from './facts.ts';
 
 /** An answer has room for only a few clauses, and takes them in this order. */
@@ -33,6 +33,11 @@ interface Named {
   name: string;
 }
 
+/** All pods that ran before the change have run on, without a restart. */
+interface Harmless {
+  runsOn?: true;
+}
+
 /** The component for whose lack something does not happen. */
 export type Lacking = 'apiserver' | 'scheduler' | 'controller-manager' | 'kubelet' | 'containerd' | 'kube-proxy';
 
@@ -51,7 +56,7 @@ export type PodEnd =
   | 'failed'
   | 'other';
 
-/** The finding that says why no node takes a pod. An answer that has no room for it names it in a few words. */
+/** The finding that says why a pod is not created, or why no node takes it. A headline names it in a few words. */
 export type Obstacle = FindingFact['say'];
 
 /** What has stopped failed requests. With `isMostly`, a good part of them has failed for other reasons. */
@@ -71,13 +76,19 @@ export interface AnswerFacts {
   'eviction-refused': { budget: string; count: number; hangs: boolean };
   'nothing-changes': { hasActed: boolean };
   'too-large': object;
-  'only-stored': Named & { count: number; how: 'created' | 'changed' };
+  'only-stored': Named & Harmless & { count: number; how: 'created' | 'changed' };
+  /** Something that would have stayed wrong is in order. With `isPartial`, something else is still wrong. */
+  repaired: { isPartial: boolean };
+  /** It stands in for a reason that is too long for a headline. */
+  'problem-arises': object;
 
   // The control plane.
-  'api-down': { because: 'apiserver' | 'etcd' | 'quorum' | 'other'; running: number; voters: number };
+  'api-down': Harmless & { because: 'apiserver' | 'etcd' | 'quorum' | 'other'; running: number; voters: number };
   'api-back': object;
   'data-lost': object;
-  'control-missing': { who: Speaker };
+  'control-missing': Harmless & { who: Speaker };
+  /** It works and fails in turns. `losers` keep losing their Leases, and `isSlow` means that writes take seconds. */
+  'control-unsteady': { losers: readonly Speaker[]; isSlow: boolean };
   'component-restarted': Timed & { who: Speaker; isByKubelet: boolean };
   'leader-changed': Timed & { who: Speaker; host: string };
   'quorum-kept': { inTouch: number; voters: number; hasNewLeader: boolean };
@@ -89,8 +100,7 @@ export interface AnswerFacts {
   'node-ready': Timed & Nodes & { isNew: boolean };
   'node-closed': Nodes & { pods: number; isCordoned: boolean };
   'node-not-registered': { node: string };
-  /** With `isBrief` it does not say why. */
-  'no-pod-moves': Nodes & { isBack: boolean; isBrief?: true };
+  'no-pod-moves': Nodes & { isBack: boolean };
   /** Its time counts from the step that took the node away, as does that of `node-ready`. */
   'eviction-averted': Timed & { node: string; toleratedMs?: number };
   /** Its heartbeats have come again within the node controller's grace period. */
@@ -110,8 +120,15 @@ export interface AnswerFacts {
       readyMs?: number;
       isUpdated?: true;
     };
-  /** `pods` are the names of a StatefulSet's, in the order of their creation. */
-  'pods-added': Pods & { who: Speaker; node?: string; readyMs?: number; pods?: readonly string[]; keepsClaim?: true };
+  /** `pods` are the names of a StatefulSet's, in the order of their creation. `total` counts the older pods too. */
+  'pods-added': Pods & {
+    who: Speaker;
+    total: number;
+    node?: string;
+    readyMs?: number;
+    pods?: readonly string[];
+    keepsClaim?: true;
+  };
   /** `pods` are the names of a StatefulSet's, in the order of their deletion. */
   'pods-removed': Pods & Timed & { who: Speaker; left: number; pods?: readonly string[] };
   'pods-lost': Pods & Timed & Evicted & { end: PodEnd; isBare: boolean };
@@ -120,7 +137,6 @@ export interface AnswerFacts {
   'pods-placed': Pods & { node?: string };
   'pods-cleared': Pods;
   'pods-recover': Pods & Timed;
-  'pods-untouched': { count: number };
   'containers-restarted': Pods & Timed & { because: 'exit' | 'memory' | 'probe' | 'boot' | 'changed'; isOwned?: true };
   /** `fewestReady`: the lowest number of ready pods on the way. */
   'rollout-done': Pods & {
@@ -148,7 +164,9 @@ export interface AnswerFacts {
   'autoscaler-idle': { app: string };
   'budget-bypassed': { budget: string };
   /** Tried in a copy. `pod` is a StatefulSet's. Without it and `app`, this holds for every app. */
-  'replacement-fails': { app?: string; pod?: string; isRefused: boolean; runsOn: boolean };
+  'replacement-fails': Harmless & { app?: string; pod?: string; isRefused: boolean };
+  /** Tried in a copy: admission gives a new pod this value, such as `limits.memory`, which the running ones lack. */
+  'defaults-apply': { field: string; value: string };
   'job-over': Timed & { app: string; succeeded: number; failed: number; reason?: string };
   /**
    * `otherwise`: how many it would have started without the change. `isHeldBack`: it forbids overlap, and one of its
@@ -166,7 +184,7 @@ export interface AnswerFacts {
   /** `isBlocking`: they are a StatefulSet's, and are therefore not replaced. `pod` is the name of the only such pod. */
   'pods-terminating': Pods & { because: 'kubelet' | 'finalizer' | 'other'; isBlocking: boolean; pod?: string };
   /** `isInOrder`: a StatefulSet waits for an earlier pod. */
-  'pods-missing': Named & { has: number; wanted: number; without?: Lacking; isInOrder?: true };
+  'pods-missing': Named & { has: number; wanted: number; without?: Lacking; obstacle?: Obstacle; isInOrder?: true };
   'pods-stranded': Pods & { because: 'daemon' | 'most-nodes' | 'other' };
   /** `status` is that of the new pods, of which there are `count`. Only the strategy Recreate leaves no old pod. */
   'rollout-stalls': Pods & {
@@ -174,8 +192,6 @@ export interface AnswerFacts {
     oldReady: number;
     without?: Lacking;
     obstacle?: Obstacle;
-    /** For a stall that is over. It says only what the rollout has waited for. */
-    isBrief?: true;
     isOutOfMemory?: boolean;
   };
   /** Its only unavailable pods are on NotReady nodes, of which `node` is the first. */
@@ -187,7 +203,7 @@ export interface AnswerFacts {
   // Other objects.
   'object-recreated': Named & { who: Speaker; isMirror: boolean };
   'object-reverted': Named & { who: Speaker; field: string; value: string };
-  'object-stays-gone': Named & { count: number; without?: Lacking };
+  'object-stays-gone': Named & Harmless & { count: number; without?: Lacking };
   'object-lingers': Named;
   'dependents-deleted': { who: Speaker; kinds: readonly { kind: string; count: number }[] };
   'dependents-orphaned': Named & { pods: number; isUnowned: boolean; without?: Lacking };
@@ -234,8 +250,8 @@ export interface AnswerFacts {
   'requests-keep-failing': { isAll: boolean; isAsBefore: boolean; cause?: RequestCause };
   'requests-served-again': Timed;
 
-  /** Why something stays wrong, from the diagnosis. */
-  reason: { finding: FindingFact; evidence?: FindingFact };
+  /** Why something stays wrong, from the diagnosis. `isAsBefore`: it would be wrong without the change too. */
+  reason: { finding: FindingFact; evidence?: FindingFact; isAsBefore?: true };
 }
 
 export type AnswerFact = OneOf<AnswerFacts>;

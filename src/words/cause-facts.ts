@@ -141,6 +141,7 @@ export interface CauseFacts {
   'service-without-endpoints': { service: string };
   'service-without-selector': { service: string };
   'other-name-server': { app: string; servers: string; clusterDns: string };
+  'dns-service-missing': object;
   'port-name-missing': { service: string; port: string };
   /** `pod` is named if other pods of the Service do listen there. */
   'port-closed': {

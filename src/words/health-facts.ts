@@ -31,6 +31,7 @@ export interface HealthFacts {
   'writes-work': object;
   'writes-down': { because: 'no-server' | 'no-answer' };
   'writes-wait': object;
+  'writes-slow': object;
   'writes-partly': { able: number; servers: number };
   'reads-work': object;
   'reads-down': { because: 'no-server' | 'no-answer' };

@@ -24,6 +24,8 @@ const QUIET_MS = 5_000;
 const NODE_QUIET_MS = 25_000;
 /** A request that waits longer than this is stuck, not just slow. */
 const STUCK_MS = 2_000;
+/** etcd's own timeout for a request. */
+const SLOW_MS = 7_000;
 /** An election takes a second or two; etcd itself gives its watches up after so long without a leader. */
 const ELECTION_MS = 3_000;
 
@@ -224,9 +226,15 @@ function writes(found: Findings, now: number): Line {
   const last = known(found.written);
   if (servers === 0) return stopped({ say: 'writes-down', because: 'no-server' }, last);
   if (able < servers && found.isElecting(now)) return degraded({ say: 'writes-wait' }, last);
+  if (able === 0 && found.isSettled && found.servers.some(({ state }) => isSlow(state, now)))
+    return degraded({ say: 'writes-slow' }, last);
   if (able === 0) return stopped({ say: 'writes-down', because: 'no-answer' }, last);
   return able < servers ? degraded({ say: 'writes-partly', able, servers }) : works({ say: 'writes-work' });
 }
+
+/** Its writes have to wait, but etcd has completed one within the time in which a request would have timed out. */
+const isSlow = ({ phase, etcdLost, writtenAt }: ApiServerState, now: number): boolean =>
+  phase === 'ready' && !etcdLost && now - writtenAt <= SLOW_MS;
 
 function canWrite(state: ApiServerState, now: number): boolean {
   if (state.phase !== 'ready' || state.etcdLost) return false;

@@ -11,6 +11,8 @@ export interface Clause {
   readonly weight: Weight;
   /** It holds only for a while: a later step, or the end of a fault, puts an end to it. */
   readonly isPassing?: true;
+  /** It had to wait for a later step, which has repaired something. */
+  readonly isOverdue?: true;
   /** The keys of the objects that it is about. */
   readonly objects: readonly string[];
   /** The ids of the messages that have brought it about, for `why`. What does not happen has none. */
@@ -18,7 +20,7 @@ export interface Clause {
 }
 
 export interface Answer {
-  /** Everything that is worth saying, in the order of time. src/words/answers.ts chooses what fits. */
+  /** Everything that is worth saying, in the order of time. src/words/answer-parts.ts chooses what fits. */
   readonly clauses: readonly Clause[];
   /** The virtual times of the first step, and at which the copy of the cluster was last looked at. */
   readonly from: number;

@@ -1,11 +1,10 @@
 /** What a page says, as the caption of an exported picture. */
 import { say } from '../../words/index.ts';
-import { paragraphOf } from '../../words/writing.ts';
 import { type Caption, captionOfSituation } from '../kit/caption.ts';
 import { sentenceOf, waitText } from '../kit/sentence.ts';
-import { divided } from './answer-lead.ts';
+import { wordsOfAnswer } from './answer-lead.ts';
 import { wordsOfVerdict } from './at-rest.ts';
-import type { AnswerLine, Said } from './what-is-said.ts';
+import type { Said } from './what-is-said.ts';
 
 export function captionOfSaid(said: Said): Caption | undefined {
   switch (said.voice) {
@@ -18,10 +17,8 @@ export function captionOfSaid(said: Said): Caption | undefined {
     case 'written':
     case 'picture':
       return captionOfSituation(said.words);
-    case 'answer': {
-      const { lead, rest } = divided(said.lines);
-      return captionOfSituation({ lead: textOf(lead), rest: textOf(rest) });
-    }
+    case 'answer':
+      return captionOfSituation(wordsOfAnswer(said.lines));
     case 'event':
       return captionOfSituation({ lead: say(said.event.fact), rest: '' });
     case 'finding':
@@ -34,5 +31,3 @@ export function captionOfSaid(said: Said): Caption | undefined {
       return undefined;
   }
 }
-
-const textOf = (lines: readonly AnswerLine[]): string => paragraphOf(lines.map(({ text }) => text));

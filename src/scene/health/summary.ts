@@ -21,6 +21,7 @@ export function summaryOf(lines: readonly HealthLine[]): Summary {
     const { fact } = line ?? {};
     if (fact?.say === 'nodes-report' && fact.nodes > fact.reporting && state === 'degraded')
       return { state, text: TEXT.silentNodes(fact.nodes - fact.reporting), line };
+    if (fact?.say === 'writes-slow') return { state, text: TEXT.slowWrites, line };
     if (worst !== undefined) return { state, text: healthTrouble(worst, state), line };
   }
   return { state: 'works', text: TEXT.allWorks };

@@ -34,8 +34,8 @@ export interface AnswerLine extends Pick<Clause, 'at' | 'objects'> {
   readonly text: string;
   /** The answer is not complete without it. */
   readonly isDecisive: boolean;
-  /** The weightiest clause has the lowest. */
-  readonly rank?: number;
+  /** Such as "Users:". The clauses without one are the headline. */
+  readonly label?: string;
   /** The component whose loss it reports. */
   readonly lost?: string;
 }

@@ -40,7 +40,9 @@ const question = (ask: string): Question => QUESTIONS.find((one) => one.ask === 
 describe('what if', () => {
   it.each(bySuite({ ci: QUICK.map(question), long: QUESTIONS }))('$ask', (asked) => {
     const { cluster, steps } = prepared(asked);
-    const { sentence, facts } = cluster.whatIf(...steps);
+    const { headline, sentence, facts } = cluster.whatIf(...steps);
+    expect(headline).toMatch(/^(\S+ ){0,13}\S+$/);
+    expect(headline).not.toMatch(/causes a problem/);
     for (const pattern of asked.says) expect(sentence).toMatch(pattern);
     expect(sentence.split(' ').length).toBeLessThanOrEqual(40);
     expect(sentence).toBe(facts.map((one) => one.sentence).join(' '));

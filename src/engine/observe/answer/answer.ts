@@ -1,22 +1,17 @@
 /** Answers what a change leads to, by running a cluster with it and without it. */
-import type { Pod } from '../../../model/api/generated/types.ts';
-import { controllerOf } from '../../../model/api/object.ts';
-import { groupBy } from '../../../model/lists.ts';
-import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { Answer, Clause } from '../../../model/protocol/answer.ts';
 import { LARGE } from '../../../model/runs/sizes.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import { nameOf } from '../diagnosis/cause.ts';
 import { truthOf } from './conditions.ts';
 import { differencesOf } from './differences.ts';
 import { outagesOf } from './infrastructure.ts';
-import { type Copy, hasRunOn, Look } from './look.ts';
+import { type Copy, Look } from './look.ts';
 import { withShortNames } from './names.ts';
-import { namedOf } from './objects.ts';
-import { clauseOf, isLive, Phase } from './phase.ts';
-import { accountedFor, reasonsOfGap } from './reasons.ts';
+import { clauseOf, Phase } from './phase.ts';
+import { accountedFor, reasonsOfGap, remainderOf } from './reasons.ts';
 import { type Onlooker, Recording } from './recording.ts';
 import { replacementsOf } from './replacements.ts';
+import { samenessOf, withPodsUntouched } from './sameness.ts';
 import { clausesOfSteps, isOfUsers, type Step, takeSteps } from './steps.ts';
 import { clausesOfUsers } from './users.ts';
 
@@ -68,15 +63,17 @@ export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onCh
   const told = [...ofSteps, ...(yield* differencesOf(changed, unchanged))];
   const later = yield* replacementsOf(whole, unchanged, told);
   const checked = (clauses: readonly Clause[]): Clause[] => clauses.flatMap((one) => truthOf(one, whole));
-  if (!steps.every(isOfUsers)) told.push(...checked([...samenessOf(whole, [...told, ...later]), ...later]));
+  if (!steps.every(isOfUsers)) told.push(...checked(told.length + later.length > 0 ? later : samenessOf(whole)));
   // Users who come in by a node with good rules say nothing about those who do not.
   const hasBadRules = told.some(({ fact, weight }) => fact.say === 'rules-stale' && weight === 'decisive');
   const felt = clausesOfUsers(changed, unchanged, timesOf(told), told).filter(
     ({ fact }) => !hasBadRules || fact.say !== 'no-request-fails',
   );
   const gaps = felt.flatMap((one) => (one.fact.say === 'requests-failed' ? reasonsOfGap(changed, one) : []));
-  const clauses = [...told, ...checked([...felt, ...gaps])];
-  const said = clauses.length > 0 ? clauses : nothing;
+  const clauses = [...withPodsUntouched(whole, told), ...checked([...felt, ...gaps])];
+  const remainder = remainderOf(changed, unchanged, clauses);
+  const isEmpty = clauses.length === 0 && remainder.every(({ weight }) => weight === 'minor');
+  const said = [...(isEmpty ? nothing : clauses), ...remainder];
   const findings = accountedFor(changed, unchanged, told);
   return { ...times, findings, clauses: withShortNames(whole, said).sort((a, b) => a.at - b.at) };
 }
@@ -92,65 +89,3 @@ const isAtRest = (copy: Copy, { findings, health, users }: Look): boolean =>
 /** What sums up comes after these. It does not wait for minor things, such as a deadline that passes much later. */
 const timesOf = (clauses: readonly Clause[]): number[] =>
   clauses.flatMap(({ at, weight }) => (weight === 'minor' ? [] : at));
-
-/** These say that pods run on, or what happens to them. */
-const OF_PODS =
-  /^(pods-(?!isolated|pending|missing)|containers-|rollout-|dependents-|environment-|files-|needed-at|node-closed|eviction-|job|replicas-set)/;
-
-/** Pods that a person has created and deleted again, as `kubectl run --rm` does. */
-function fleetingPodsOf(whole: Phase): Clause[] {
-  const writes = whole.writesOf<Pod>('Pod');
-  const made = writes.filter(({ isByUser, before, object }) => isByUser && !before && !controllerOf(object));
-  const removals = writes.filter(({ after, key }) => !after && made.some((one) => one.key === key));
-  const [first] = removals;
-  if (first === undefined) return [];
-  const keys = [...new Set(removals.map(({ key }) => key))];
-  const fact = {
-    say: 'pods-lost',
-    count: keys.length,
-    apps: keys.map(nameOf),
-    end: 'deleted',
-    isBare: true,
-    afterMs: whole.delayOf(first),
-  } as const;
-  return [clauseOf(fact, 'decisive', removals, keys)];
-}
-
-/** What stays the same: the pods that nothing has happened to. */
-function samenessOf(whole: Phase, told: readonly Clause[]): Clause[] {
-  const { from, to, apps } = whole;
-  const clauses: Clause[] = [];
-  const stored = [
-    ...groupBy(
-      whole.writes.filter(({ isByUser, after }) => isByUser && after && to.same(after)),
-      ({ key }) => key,
-    ).values(),
-  ];
-  const [[first] = []] = stored;
-  if (told.length === 0 && first !== undefined) {
-    const how = first.before ? 'changed' : 'created';
-    const fact = { say: 'only-stored', ...namedOf(first.object), count: stored.length, how } as const;
-    clauses.push(clauseOf(fact, 'decisive', [first], [first.key]));
-    // A component that was down before may be why nothing follows.
-    clauses.push(...outagesOf(whole));
-  } else if (told.length === 0) clauses.push(...fleetingPodsOf(whole));
-  const own = apps.filter(({ key, object }) => !isSystemKey(key) && !/Job$/.test(object.kind));
-  const pods = own.flatMap(({ before }) => before.filter((pod) => isLive(pod) && from.runs(pod)));
-  const isUntouched = (pod: Pod): boolean => {
-    const now = to.same(pod);
-    return now !== undefined && isLive(now) && hasRunOn(pod, from, to);
-  };
-  if (pods.length === 0 || !pods.every(isUntouched)) return clauses;
-  if (told.some(({ fact }) => OF_PODS.test(fact.say))) return clauses;
-  const at = Math.max(...whole.recording.stepTimes, ...timesOf([...told, ...clauses]));
-  const fact = { say: 'pods-untouched', count: pods.length } as const;
-  return [
-    ...clauses,
-    clauseOf(
-      fact,
-      'reason',
-      [{ at }],
-      own.map(({ key }) => key),
-    ),
-  ];
-}

@@ -72,12 +72,15 @@ const CONDITIONS: { readonly [Say in keyof AnswerFacts]: Condition<AnswerFacts[S
   'nothing-changes': OF_WHOLE_RUN,
   'too-large': OF_WHOLE_RUN,
   'only-stored': HAPPENED,
+  repaired: OF_WHOLE_RUN,
+  'problem-arises': OF_WHOLE_RUN,
 
   // The control plane.
   'api-down': OBSERVED,
   'api-back': WHILE_API_WORKS,
   'data-lost': HAPPENED,
   'control-missing': OBSERVED,
+  'control-unsteady': OBSERVED,
   'component-restarted': HAPPENED,
   'leader-changed': HAPPENED,
   'quorum-kept': WHILE_API_WORKS,
@@ -148,7 +151,6 @@ const CONDITIONS: { readonly [Say in keyof AnswerFacts]: Condition<AnswerFacts[S
   'pods-placed': HAPPENED,
   'pods-cleared': HAPPENED,
   'pods-recover': HAPPENED,
-  'pods-untouched': OF_WHOLE_RUN,
   'containers-restarted': {
     holds: ({ isOwned }, check) => !isOwned || runOn(podsOf(check), check),
     weaker: ({ isOwned: _, ...fact }) => [fact],
@@ -172,6 +174,7 @@ const CONDITIONS: { readonly [Say in keyof AnswerFacts]: Condition<AnswerFacts[S
   'autoscaler-idle': { holds: (_, check) => objectsOf<Deployment>(check)[0]?.spec.replicas === 0 },
   'budget-bypassed': HAPPENED,
   'replacement-fails': OF_WHOLE_RUN,
+  'defaults-apply': OF_WHOLE_RUN,
   'job-over': HAPPENED,
   'jobs-started': OF_WHOLE_RUN,
   'jobs-replaced': OF_WHOLE_RUN,

@@ -1,6 +1,6 @@
 import { groupBy, sum } from '../../../model/lists.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
-import type { AnswerFact } from '../../../words/facts.ts';
+import type { AnswerFact, FindingFact } from '../../../words/facts.ts';
 import { truthOf } from './conditions.ts';
 import { clausesOfConfiguration } from './configuration.ts';
 import { clausesOfControlPlane, clausesOfNodes, outagesOf, unnoticedNodesOf } from './infrastructure.ts';
@@ -25,8 +25,9 @@ export function* differencesOf(changed: Recording, unchanged: Recording): Genera
   for (const phase of phases) {
     const own = eventsOf(phase).filter((clause) => !anyway.has(idOf(clause)));
     // A pod that is made again and fails again is news, although one would have failed anyway.
+    const deeds = own.filter(({ fact, weight }) => weight !== 'minor' && !('by' in fact && fact.by === 'toleration'));
     const isTouched = ({ objects }: Clause): boolean =>
-      own.some((event) => event.objects[0] === objects[0]) ||
+      deeds.some((event) => event.objects[0] === objects[0]) ||
       phase.writes.some(
         ({ key, isByUser, before, after }) =>
           isByUser && key === objects[0] && before?.metadata.generation !== after?.metadata.generation,
@@ -34,15 +35,19 @@ export function* differencesOf(changed: Recording, unchanged: Recording): Genera
     const present = statesOf(phase).filter(
       (one) => !anyway.has(idOf(one)) || (one.objects.length > 0 && isTouched(one)),
     );
-    const all = [...present, ...reasonsOf(phase, unchanged.end, [...own, ...present])];
+    const all = [...present, ...reasonsOf(phase, unchanged.end, [...deeds, ...present], own.length > 0)];
     const ids = new Set(all.map(idOf));
     const topics = new Set(all.map(topicOf));
     // What has only grown or shrunk is not over.
     for (const [id, { state }] of states) if (!ids.has(id) && topics.has(topicOf(state))) states.delete(id);
     for (const state of all) {
       const known = states.get(idOf(state));
-      const at = known?.phase.to === phase.from ? known.state.at : state.at;
-      states.set(idOf(state), { state: { ...state, at }, phase });
+      const isOld = known?.phase.to === phase.from;
+      // What an earlier step has broken does not outweigh what the last one does.
+      const isBackground =
+        isOld && phase.isLast && !isTouched(state) && own.some(({ weight }) => weight === 'decisive');
+      const at = isOld ? known.state.at : state.at;
+      states.set(idOf(state), { state: { ...(isBackground ? lighter(state) : state), at }, phase });
     }
     const checked = own.flatMap((one) => truthOf(one, phase));
     const news = merged(phase.isLast ? checked : checked.map(earlier));
@@ -71,6 +76,13 @@ function weighed(events: readonly Clause[], troubles: readonly Clause[]): Clause
     if (hasLasting && fact.say === 'containers-restarted' && fact.because === 'boot')
       return { ...one, weight: 'context' };
     const isAbout = (keys: readonly string[]): boolean => objects.some((key) => keys.includes(key));
+    const waitedFor = ({ fact: trouble, objects: [key], at }: Clause): boolean =>
+      ('isBlocking' in trouble ? trouble.isBlocking : trouble.say === 'pods-pending' || 'without' in trouble) &&
+      key === objects[0] &&
+      at < one.at;
+    const isProgress = fact.say === 'pods-added' || fact.say === 'pods-placed' || fact.say === 'rollout-done';
+    if (isProgress && one.weight === 'decisive' && wrong.length === 0 && grave.some(waitedFor))
+      return { ...one, isOverdue: true };
     if (wrong.length === 0 && (healed.length === 0 || isAbout(healed))) return one;
     if (wrong.length === 0) return one.weight === 'reason' ? { ...one, weight: 'notable' } : lighter(one);
     const isRoutine = fact.say === 'pods-added' || (fact.say === 'pods-replaced' && fact.end === 'deleted');
@@ -122,7 +134,7 @@ const passing = (clause: Clause): Clause => ({
 });
 
 /** Times, nodes and the lines of a log are a matter of chance. */
-const CHANCE = /^(evidence|afterMs|readyMs|tookMs|fewestReady)$/;
+const CHANCE = /^(evidence|afterMs|readyMs|tookMs|fewestReady|total)$/;
 
 function idOf({ fact, objects }: Clause): string {
   const isChance = (name: string): boolean => CHANCE.test(name) || (name === 'node' && 'apps' in fact);
@@ -139,7 +151,7 @@ function topicOf({ fact, objects }: Clause): string {
 function merged(clauses: readonly Clause[]): Clause[] {
   const kindOf = (clause: Clause): string => {
     const { fact, isPassing } = clause;
-    if (!('apps' in fact) || /^(rollout-done|pods-removed)$/.test(fact.say)) return idOf(clause);
+    if (!('apps' in fact) || fact.say === 'rollout-done' || fact.say === 'pods-removed') return idOf(clause);
     return `${isPassing} ${idOf({ ...clause, objects: [], fact: { ...fact, count: 0, apps: [] } })}`;
   };
   return [...groupBy(clauses, kindOf).values()].map((same): Clause => {
@@ -152,6 +164,7 @@ function merged(clauses: readonly Clause[]): Clause[] {
       ...first.fact,
       count: sum(valuesOf('count') as number[]),
       apps: valuesOf('apps').flat(),
+      ...('total' in first.fact && { total: sum(valuesOf('total') as number[]) }),
       ...('node' in first.fact && { node: commonOf(valuesOf('node')) }),
       ...('afterMs' in first.fact && { afterMs: longest('afterMs') }),
       ...('readyMs' in first.fact && { readyMs: longest('readyMs') }),
@@ -167,7 +180,7 @@ function merged(clauses: readonly Clause[]): Clause[] {
 }
 
 /** Findings that only repeat a clause. */
-const SAID_BY: Readonly<Record<string, AnswerFact['say']>> = {
+const SAID_BY: Readonly<Partial<Record<FindingFact['say'], AnswerFact['say']>>> = {
   'scaled-to-zero': 'pods-removed',
   'called-service-missing': 'object-stays-gone',
   'selector-matches-none': 'dependents-deleted',
@@ -209,7 +222,8 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
       case 'object-stays-gone':
         return !has(
           ({ say }, { objects }) =>
-            /^(isolation-left|needed-at-start|permission-changed)$/.test(say) && objects.includes(key ?? ''),
+            (say === 'isolation-left' || say === 'needed-at-start' || say === 'permission-changed') &&
+            objects.includes(key ?? ''),
         );
       case 'object-lingers':
         return !has((other, { objects }) => other.say === 'reason' && objects[0] === key);

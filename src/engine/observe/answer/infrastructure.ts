@@ -27,10 +27,26 @@ const changeOf = (phase: Phase, id: HealthLine['id']): { readonly at: number } =
 /** What the control plane cannot do at the end of a phase. */
 export function outagesOf(phase: Phase): Clause[] {
   const { to } = phase;
+  const unsteady = unsteadinessOf(phase);
+  if (unsteady.length > 0) return unsteady;
   if (to.hasStopped('writes'))
     return [clauseOf({ say: 'api-down', ...whyApiIsDown(to) }, 'decisive', [changeOf(phase, 'writes')])];
   const stopped = (['scheduling', 'controllers'] as const).filter((id) => to.hasStopped(id));
   return stopped.map((id) => clauseOf({ say: 'control-missing', who: ELECTED[id] }, 'reason', [changeOf(phase, id)]));
+}
+
+/** A function that has failed again after coming back by itself is not down, although it may be at the moment of a look. */
+function unsteadinessOf(phase: Phase): Clause[] {
+  const changes = phase.within(phase.recording.healthChanges);
+  const isUnsteady = (id: HealthLine['id']): boolean => {
+    const stops = changes.filter((line) => line.id === id && line.state === 'stopped');
+    return stops.length > 1 && (phase.to.hasStopped(id) || (stops.at(-1)?.at ?? 0) > (phase.from.at + phase.to.at) / 2);
+  };
+  const losers = (['scheduling', 'controllers'] as const).filter(isUnsteady).map((id) => ELECTED[id]);
+  const isSlow = changes.findLast(({ id }) => id === 'writes')?.fact.say === 'writes-slow';
+  const [first] = changes;
+  if (first === undefined || (losers.length === 0 && !isSlow) || phase.to.hasStopped('writes')) return [];
+  return [clauseOf({ say: 'control-unsteady', losers, isSlow }, 'decisive', [first])];
 }
 
 function whyApiIsDown(look: Look): AnswerFacts['api-down'] {
@@ -48,7 +64,7 @@ export function clausesOfControlPlane(phase: Phase): Clause[] {
   const { from, to } = phase;
   const namespace = from.objects.get(keyOf('Namespace', '', 'kube-system'));
   if (namespace && !to.same(namespace)) return [clauseOf({ say: 'data-lost' }, 'decisive', [phase.step])];
-  if (to.hasStopped('writes')) return [];
+  if (to.hasStopped('writes') || unsteadinessOf(phase).length > 0) return [];
   const clauses = [...restartsOf(phase), ...quorumOf(phase)];
   if (from.hasStopped('writes')) return [clauseOf({ say: 'api-back' }, 'notable', [changeOf(phase, 'writes')])];
   if (instancesOf(to, 'apiserver').length < instancesOf(from, 'apiserver').length)

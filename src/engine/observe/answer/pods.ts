@@ -80,7 +80,7 @@ function cachedImageOf({ recording, to }: Phase, app: App, made: readonly Write<
 function scratchOf(app: App, lost: readonly Write<Pod>[], made: readonly Write<Pod>[]): Clause[] {
   const writes = lost.filter(({ object }) => object.spec.volumes?.some(({ emptyDir }) => emptyDir));
   if (writes.length === 0 || made.length === 0) return [];
-  return [clauseOf({ say: 'scratch-lost', count: writes.length }, 'notable', [...writes, ...made], [app.key])];
+  return [clauseOf({ say: 'scratch-lost', count: writes.length }, 'decisive', [...writes, ...made], [app.key])];
 }
 
 /** A person has deleted more pods at once than a budget would have let anybody evict. */
@@ -167,6 +167,7 @@ function turnoverOf(phase: Phase, app: App, lost: readonly Write<Pod>[], made: r
     count: added.length,
     apps,
     who: first.who,
+    total: app.after.filter(isLive).length,
     node,
     readyMs,
     pods: namesInOrder(app, added),

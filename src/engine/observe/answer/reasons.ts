@@ -1,30 +1,73 @@
 /** Why something stays wrong, in the words of the diagnosis. */
+import { splitKey } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { type Finding, isOfUsers } from '../../../model/protocol/diagnosis.ts';
-import type { FindingFact, Weight } from '../../../words/facts.ts';
+import { roleOf } from '../../../words/answer-traits.ts';
+import type { AnswerFact, FindingFact, Weight } from '../../../words/facts.ts';
 import type { Look } from './look.ts';
-import type { Phase } from './phase.ts';
+import { clauseOf, type Phase } from './phase.ts';
 import type { Recording } from './recording.ts';
 
-/** These say that a machine or a component is down, which the step itself or another clause has said. */
-const OF_INFRASTRUCTURE =
-  /^(fault-|machine-|agent-stopped|component-down|kubelet-unheard|leader-|writes-|etcd-|api-down|quorum-lost|node-not-ready|node-missing)/;
-/** These only repeat a symptom, or something that other clauses say. */
-const NO_REASON =
-  /^(pods-start|change-awaited|requests-(fail|recover)|service-without-endpoints|pod-stuck|job-failed|budget-|cause-unknown|objects?-refused|call-impossible)/;
-/** These details say what keeps Kubernetes from making up for a cause. The others are evidence. */
-const OBSTACLES = /^(pods-tolerate|volume-(pinned|confined)|pod-outdated|limit-is-default|limit-range-rules)$/;
-/** These explain requests that failed for a moment. */
-const OF_GAPS = /^(stops-before-rules|ready-too-soon)$/;
+/**
+ * `infrastructure`: a machine or a component is down, which the step itself or another clause has said. `symptom`: it only
+ * repeats a symptom, or something that other clauses say. `obstacle`: a detail that says what keeps Kubernetes from making
+ * up for a cause, whereas other details are evidence. `gap`: it explains requests that failed for a moment.
+ */
+type Category = 'infrastructure' | 'symptom' | 'obstacle' | 'gap';
+
+const CATEGORIES: Readonly<Record<Category, readonly FindingFact['say'][]>> = {
+  infrastructure: [
+    'fault-begun',
+    'fault-explained',
+    'fault-just-ended',
+    'machine-off',
+    'machine-booting',
+    'agent-stopped',
+    'component-down',
+    'kubelet-unheard',
+    'leader-late',
+    'leader-missing',
+    'writes-down',
+    'etcd-down',
+    'etcd-leaderless',
+    'api-down',
+    'quorum-lost',
+    'node-not-ready',
+    'node-missing',
+  ],
+  symptom: [
+    'pods-start',
+    'change-awaited',
+    'requests-fail',
+    'requests-recover',
+    'service-without-endpoints',
+    'pod-stuck',
+    'job-failed',
+    'budget-blocks',
+    'budget-spent',
+    'cause-unknown',
+    'object-refused',
+    'objects-refused',
+    'call-impossible',
+  ],
+  obstacle: ['pods-tolerate', 'volume-pinned', 'volume-confined', 'limit-is-default', 'limit-range-rules'],
+  gap: ['stops-before-rules', 'ready-too-soon'],
+};
+
+const is = (category: Category, { say }: FindingFact): boolean => CATEGORIES[category].includes(say);
 
 /** The reasons for what the change has broken, and for what keeps it from taking effect. `told` is what else is said. */
-export function reasonsOf(phase: Phase, otherwise: Look, told: readonly Clause[]): Clause[] {
+export function reasonsOf(phase: Phase, otherwise: Look, told: readonly Clause[], hasEvents: boolean): Clause[] {
+  const isAlone = told.length === 0 && !hasEvents;
   const anyway = new Set(otherwise.findings.map(({ id }) => id));
   return phase.to.findings.flatMap((finding, i) => {
     const related = relatedTo(finding, told);
     // Who answers with an error page is worth saying, even if no rule knows why.
     const isVague = finding.isUnknown && finding.fact.say !== 'requests-get-error';
-    if (finding.harm === 'starts' || isVague || (anyway.has(finding.id) && related.length === 0)) return [];
+    // An older mistake is a reason only for pods that do not come up now.
+    const isInvolved = isTold(finding) ? related.some(isStuck) : related.length > 0;
+    if (finding.harm === 'starts' || isVague || (anyway.has(finding.id) && !isInvolved)) return [];
     const at = Math.max(
       phase.from.at,
       ...(related.length > 0 ? related : told).flatMap((one) => (one.weight === 'minor' ? [] : one.at)),
@@ -36,20 +79,61 @@ export function reasonsOf(phase: Phase, otherwise: Look, told: readonly Clause[]
       objects: [finding.subject],
       messages: [],
     });
-    const details = finding.details.flatMap((detail) => (OBSTACLES.test(detail.say) ? reason(detail, 'decisive') : []));
+    const details = finding.details.flatMap((detail) => (is('obstacle', detail) ? reason(detail, 'decisive') : []));
     const isDecisive = (i === 0 || hurtsUsers(finding)) && details.length === 0;
-    const evidence = finding.details.find(({ say }) => !OBSTACLES.test(say) && !NO_REASON.test(say));
+    const evidence = finding.details.find((detail) => !is('obstacle', detail) && !is('symptom', detail));
     if (isTold(finding)) return [reason(finding.fact, isDecisive ? 'decisive' : 'reason', evidence), ...details];
     // A fault is named only where nothing else says why pods or users are in trouble.
-    const isNeeded = related.some(isUnexplained) || (told.length === 0 && hurtsUsers(finding));
-    const explains = OF_INFRASTRUCTURE.test(finding.fact.say) && isNeeded;
-    return explains ? [reason(finding.fact, told.length === 0 ? 'decisive' : 'reason'), ...details] : details;
+    const isNeeded = related.some(isUnexplained) || (isAlone && hurtsUsers(finding));
+    const explains = is('infrastructure', finding.fact) && isNeeded;
+    return explains ? [reason(finding.fact, isAlone ? 'decisive' : 'reason'), ...details] : details;
   });
 }
 
 /** A fault that has ended is one of the steps, and a warning that no longer applies is of no use. */
+const FORGOTTEN: readonly FindingFact['say'][] = [
+  'fault-begun',
+  'fault-explained',
+  'fault-just-ended',
+  'breaks-on-restart',
+];
+
 export const isWorthRecalling = ({ fact }: Clause): boolean =>
-  fact.say !== 'reason' || !/^(fault-|breaks-on-restart)/.test(fact.finding.say);
+  fact.say !== 'reason' || !FORGOTTEN.includes(fact.finding.say);
+
+/** Whether the change is a repair, and what is wrong at the end although no other clause says so. */
+export function remainderOf(changed: Recording, unchanged: Recording, told: readonly Clause[]): Clause[] {
+  const [before = [], anyway = [], after = []] = [changed.start, unchanged.end, changed.end].map(({ findings }) =>
+    findings.filter(({ harm }) => harm !== 'starts' && harm !== 'blocked'),
+  );
+  const isAmong = (findings: readonly Finding[], { id }: Finding): boolean => findings.some((one) => one.id === id);
+  const lasting = told.filter(({ isPassing }) => !isPassing);
+  const at = Math.max(...changed.stepTimes, ...told.flatMap((one) => (one.weight === 'minor' ? [] : one.at)));
+  const namesComponent = lasting.some(({ fact }) => roleOf(fact) === 'outage' || ('without' in fact && fact.without));
+  const isSaid = (finding: Finding): boolean =>
+    lasting.some(({ fact, objects }) => fact.say === 'reason' && objects[0] === finding.subject) ||
+    (is('infrastructure', finding.fact) ? namesComponent : !isAmong(anyway, finding));
+  const clauses = after
+    .filter((finding) => !isSaid(finding) && !is('symptom', finding.fact))
+    .map((finding) => {
+      const fact = {
+        say: 'reason',
+        finding: finding.fact,
+        ...(isAmong(anyway, finding) && { isAsBefore: true }),
+      } as const;
+      return clauseOf(fact as AnswerFact, 'minor', [{ at }], [finding.subject]);
+    });
+  // To delete what is broken is no repair.
+  const isDeleted = ({ subject }: Finding): boolean =>
+    changed.start.objects.has(subject) &&
+    !changed.end.objects.has(subject) &&
+    WORKLOAD_KINDS.includes(splitKey(subject).kind);
+  const solved = before.filter((one) => isAmong(anyway, one) && !isAmong(after, one) && !isDeleted(one));
+  const hasNewTrouble =
+    after.some((one) => !isAmong(anyway, one)) || lasting.some(({ fact }) => roleOf(fact) === 'trouble');
+  if (solved.length === 0 || hasNewTrouble) return clauses;
+  return [clauseOf({ say: 'repaired', isPartial: after.length > 0 }, 'decisive', [{ at }]), ...clauses];
+}
 
 function relatedTo({ subject, chain, symptoms }: Finding, told: readonly Clause[]): Clause[] {
   const keys = [subject, ...chain, ...symptoms.map(({ of }) => of)];
@@ -59,18 +143,25 @@ function relatedTo({ subject, chain, symptoms }: Finding, told: readonly Clause[
 /** The ids of the findings that are no other news than the answer. */
 export function accountedFor(changed: Recording, unchanged: Recording, told: readonly Clause[]): string[] {
   const anyway = new Set(unchanged.end.findings.map(({ id }) => id));
-  const troubles = told.filter(({ fact }) => fact.say !== 'pods-untouched');
-  return changed.end.findings.flatMap((one) =>
-    !anyway.has(one.id) || relatedTo(one, troubles).length > 0 ? one.id : [],
-  );
+  return changed.end.findings.flatMap((one) => (!anyway.has(one.id) || relatedTo(one, told).length > 0 ? one.id : []));
 }
 
-const isTold = ({ fact }: Finding): boolean => !OF_INFRASTRUCTURE.test(fact.say) && !NO_REASON.test(fact.say);
+const isTold = ({ fact }: Finding): boolean => !is('infrastructure', fact) && !is('symptom', fact);
 
 const hurtsUsers = ({ symptoms }: Finding): boolean => symptoms.some(isOfUsers);
 
+const STUCK: readonly AnswerFact['say'][] = [
+  'pods-failing',
+  'pods-pending',
+  'pods-unready',
+  'pods-missing',
+  'rollout-stalls',
+];
+
+const isStuck = ({ fact }: Clause): boolean => STUCK.includes(fact.say);
+
 const isUnexplained = ({ fact }: Clause): boolean =>
-  /^(pods-(failing|pending)|rollout-stalls)$/.test(fact.say) &&
+  (fact.say === 'pods-failing' || fact.say === 'pods-pending' || fact.say === 'rollout-stalls') &&
   !('without' in fact) &&
   !('isByProbe' in fact && fact.isByProbe);
 
@@ -78,7 +169,7 @@ const isUnexplained = ({ fact }: Clause): boolean =>
 export function reasonsOfGap({ findingsAtFailure = [] }: Recording, failure: Clause): Clause[] {
   return findingsAtFailure
     .flatMap(({ fact, details }) => [fact, ...details])
-    .filter(({ say }) => OF_GAPS.test(say))
+    .filter((fact) => is('gap', fact))
     .slice(0, 1)
     .map((finding) => ({ ...failure, fact: { say: 'reason', finding }, weight: 'context' }));
 }

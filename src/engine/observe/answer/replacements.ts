@@ -4,6 +4,8 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
+import { topicOf } from '../../../words/answer-traits.ts';
+import type { AnswerFacts } from '../../../words/facts.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import { clauseOf, isLive, nodeOf, type Phase } from './phase.ts';
 import { Recording } from './recording.ts';
@@ -14,7 +16,8 @@ const OF_NEW_PODS =
 /** A controller that was refused only while the old pod still counted has tried again by then. */
 const REPLACED_MS = 30_000;
 
-type Fate = 'refused' | 'pending' | undefined;
+/** A replacement is refused, stays Pending, or gets a resource that its predecessor lacks. */
+type Fate = 'refused' | 'pending' | AnswerFacts['defaults-apply'] | undefined;
 
 export function* replacementsOf(
   whole: Phase,
@@ -26,12 +29,9 @@ export function* replacementsOf(
   if (changes.length === 0 || to.lacking('controllers') || to.lacking('scheduling')) return [];
   // What has really happened to pods since then says more.
   const since = changes.at(-1)?.at ?? 0;
-  if (
-    told.some(
-      ({ fact, at }) => /^(pods|rollout|eviction)-/.test(fact.say) && (at >= since || !fact.say.startsWith('rollout-')),
-    )
-  )
-    return [];
+  const saysMore = ({ fact, at }: Clause): boolean =>
+    topicOf(fact) === 'pods' || (topicOf(fact) === 'rollouts' && at >= since);
+  if (told.some(saysMore)) return [];
   const isOnChangedNode = (pod: Pod): boolean => changes.some(({ key }) => key === keyOf('Node', '', nodeOf(pod)));
   const apps = whole.apps.filter(({ key, object }) => !isSystemKey(key) && traitsOf(object.kind).pods === 'replicas');
   const tried = apps.flatMap((app) => {
@@ -48,14 +48,13 @@ export function* replacementsOf(
     tried.map(({ app, pod }) => unchanged.end.same(pod) ?? app.before.find(isLive) ?? pod),
   );
   const failing = tried.flatMap((one, i) => (fates[i] && !anyway[i] ? { ...one, fate: fates[i] } : []));
-  const [first] = failing;
+  const first = failing.find(({ fate }) => typeof fate === 'string') ?? failing[0];
   if (first === undefined) return [];
   const { app, pod, fate } = first;
+  if (typeof fate === 'object') return [clauseOf({ say: 'defaults-apply', ...fate }, 'decisive', changes, [app.key])];
   const isOfAll = fate === 'refused' && failing.filter((one) => one.fate === fate).length === whole.apps.length;
   const whose = app.object.kind === 'StatefulSet' ? { pod: pod.metadata.name } : { app: app.name };
-  // After a rollout no other clause says that the change leaves the pods alone.
-  const runsOn = told.some(({ fact }) => fact.say === 'rollout-done');
-  const fact = { say: 'replacement-fails', isRefused: fate === 'refused', runsOn, ...(!isOfAll && whose) } as const;
+  const fact = { say: 'replacement-fails', isRefused: fate === 'refused', ...(!isOfAll && whose) } as const;
   return [clauseOf(fact, 'decisive', changes, [app.key])];
 }
 
@@ -72,9 +71,23 @@ function* fatesOf({ copy: original, end }: Recording, pods: readonly Pod[]): Gen
   return pods.map((old): Fate => {
     const owner = controllerOf(old)?.uid;
     const made = (copy.list('Pod') as Pod[]).find((pod) => controllerOf(pod)?.uid === owner && !end.same(pod));
-    if (made !== undefined) return nodeOf(made) === '' ? 'pending' : undefined;
+    if (made !== undefined) return nodeOf(made) === '' ? 'pending' : defaultIn(made, old);
     const isRefusal = ({ reason, involvedObject }: Event): boolean =>
       reason === 'FailedCreate' && involvedObject.uid === owner;
     return (copy.list('Event') as Event[]).some(isRefusal) ? 'refused' : undefined;
   });
+}
+
+function defaultIn(made: Pod, old: Pod): Fate {
+  const valuesOf = ({ spec }: Pod): AnswerFacts['defaults-apply'][] =>
+    spec.containers.flatMap(({ resources }) =>
+      (['limits', 'requests'] as const).flatMap((kind) =>
+        Object.entries(resources?.[kind] ?? {}).map(([name, value]) => ({
+          field: `${kind}.${name}`,
+          value: `${value}`,
+        })),
+      ),
+    );
+  const known = valuesOf(old);
+  return valuesOf(made).find(({ field, value }) => !known.some((one) => one.field === field && one.value === value));
 }

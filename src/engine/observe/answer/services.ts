@@ -86,11 +86,20 @@ function endpointsChangeOf(phase: Phase, service: Service): Clause[] {
   const joined = newcomers.filter(livesAt(from)).length;
   if (last === undefined || (was.length === is.length && left + joined === 0 && !isNew)) return [];
   const isBySelection = phase.writes.some(
-    ({ isByUser, before, after, key: written }) =>
-      isByUser && after && (written === key || (before && after.kind === 'Pod' && !after.metadata.deletionTimestamp)),
+    ({ isByUser, after, key: written }) =>
+      isByUser && after && (written === key || (after.kind === 'Pod' && !after.metadata.deletionTimestamp)),
   );
   if (!isBySelection && !phase.isLast) return [];
-  const weight = isBySelection ? 'reason' : is.length === 0 ? 'notable' : 'minor';
+  const isStray = ({ targetRef }: Endpoint): boolean =>
+    phase.writes.some(({ isByUser, before, object }) => isByUser && !before && object.metadata.uid === targetRef?.uid);
+  const weight =
+    was.length > 0 && newcomers.some(isStray)
+      ? 'decisive'
+      : isBySelection
+        ? 'reason'
+        : is.length === 0
+          ? 'notable'
+          : 'minor';
   const fact = {
     say: 'endpoints-changed',
     service: nameOf(key),
@@ -123,9 +132,10 @@ export function staleRoutesOf(phase: Phase): Clause[] {
   const nodes = [...to.rules.keys()].filter((node) => !to.processes.has(`kube-proxy@${node}`));
   if (nodes[0] !== undefined)
     clauses.push(clauseOf({ say: 'rules-kept', count: nodes.length, node: nodes[0] }, 'decisive', [phase.step]));
-  const hasNoDns =
-    endpointsOf(to, DNS).length === 0 &&
-    ![phase.recording.start, to].some((look) => look.list<Pod>('Pod').some((pod) => isNameServer(pod) && to.runs(pod)));
+  const { start } = phase.recording;
+  const hasServer = [start, to].some((look) => look.list<Pod>('Pod').some((pod) => isNameServer(pod) && to.runs(pod)));
+  const isDeleted = start.objects.has(DNS) && !to.objects.has(DNS) && nodes.length === 0;
+  const hasNoDns = isDeleted || (endpointsOf(to, DNS).length === 0 && !hasServer);
   if (hasNoDns)
     clauses.push(clauseOf({ say: 'names-fail' }, 'decisive', [writesOf(phase, DNS).at(-1) ?? phase.step], [DNS]));
   return clauses;

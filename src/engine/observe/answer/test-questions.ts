@@ -35,7 +35,7 @@ const ROWS: readonly Row[] = [
     'a pod is deleted',
     'shop',
     ['kubectl delete pod $POD'],
-    [/ReplicaSet controller replaces one pod/, /No request fails/],
+    [/ReplicaSet controller replaces the pod/, /No request failed/],
   ],
   ['a bare pod is deleted', 'bare', ['kubectl delete pod solo'], [/nothing recreates it/]],
   [
@@ -60,7 +60,7 @@ const ROWS: readonly Row[] = [
     'the Deployment is deleted without its pods',
     'web',
     ['kubectl delete deployment web --cascade=orphan'],
-    [/3 pods of the Deployment web are not deleted/],
+    [/3 pods of web keep running/],
   ],
   [
     'the Service is deleted',
@@ -87,14 +87,19 @@ const ROWS: readonly Row[] = [
     ['kubectl -n kube-system delete pod kube-scheduler-kind-control-plane'],
     [/kubelet recreates the mirror pod/],
   ],
-  ['a Node is deleted', 'web', ['kubectl delete node $NODE'], [/pod garbage collector/, /only after a restart/]],
+  [
+    'a Node is deleted',
+    'web',
+    ['kubectl delete node $NODE'],
+    [/pod garbage collector/, /missing until its kubelet restarts/],
+  ],
   [
     'a pod’s image is changed',
     'web',
     ['kubectl set image pod/$POD app=nginx:1.28'],
-    [/restarts the container with the new image in the same pod/],
+    [/same pod restarts with the new image/],
   ],
-  ['the app is scaled up', 'shop', [SCALE], [/creates 2 pods/]],
+  ['the app is scaled up', 'shop', [SCALE], [/2 new pods are ready/]],
   [
     'the app is scaled to zero',
     'shop',
@@ -106,7 +111,7 @@ const ROWS: readonly Row[] = [
     'a pod is relabelled',
     'shop',
     ['kubectl label pod $POD app=debug --overwrite'],
-    [/releases one pod/, /creates one pod/],
+    [/releases one pod/, /One new pod is ready/],
   ],
   [
     'a pod gets its label back',
@@ -142,7 +147,7 @@ const ROWS: readonly Row[] = [
     'the Deployment is annotated',
     'shop',
     ['kubectl annotate deployment web owner=me'],
-    [/3 existing pods keep running/, /No request fails/],
+    [/^The API server stores the changed Deployment web, and no running pod changes\.$/],
   ],
   ['a command only reads', 'web', ['kubectl get pods'], [/^Nothing changes\.$/]],
   // Rollouts.
@@ -150,26 +155,20 @@ const ROWS: readonly Row[] = [
     'a new image is rolled out',
     'shop',
     ['kubectl set image deployment/web app=nginx:1.28'],
-    [/new ReplicaSet/, /at least 3/, /No request fails/],
+    [/new ReplicaSet/, /at least 3/, /No request failed/],
   ],
   [
     'the new image does not exist',
     'shop',
     [BAD_IMAGE],
-    [/ImagePullBackOff/, /3 old pods stay ready/, /No request fails/],
+    [/image cannot be pulled/, /3 old pods keep running/, /No request failed/],
   ],
-  [
-    'a bad rollout is undone',
-    'web',
-    ['kubectl rollout undo deployment/web'],
-    [/with the old version stay/],
-    [BAD_IMAGE],
-  ],
+  ['a bad rollout is undone', 'web', ['kubectl rollout undo deployment/web'], [/the old version stays/], [BAD_IMAGE]],
   [
     'the new version crashes',
     'shop',
     [patchApp({ command: ['sh', '-c', 'exit 1'] })],
-    [/CrashLoopBackOff/, /3 old pods/],
+    [/keeps crashing/, /3 old pods/],
   ],
   [
     'the new readiness probe is wrong',
@@ -195,16 +194,26 @@ const ROWS: readonly Row[] = [
     'a quota is in the way',
     'web',
     ['kubectl create quota small --hard=pods=4', SCALE],
-    [/only 4 of its 5/, /ResourceQuota/],
+    [/only 4 of 5/, /ResourceQuota/],
   ],
   [
     'a quota is below what runs',
     'web',
     ['kubectl create quota small --hard=pods=1'],
-    [/3 existing pods keep running/, /A replacement for a pod would now be refused/],
+    [/Running pods stay, but a new pod would now be refused/],
   ],
-  ['a quota just fits', 'web', ['kubectl create quota small --hard=pods=3'], [/^(?!.*refused).*keep running/]],
-  ['a StatefulSet’s node is cordoned', 'database', ['kubectl cordon $NODE'], [/pod db-0 would now stay Pending/]],
+  [
+    'a quota just fits',
+    'web',
+    ['kubectl create quota small --hard=pods=3'],
+    [/^(?!.*refused).*no running pod changes/],
+  ],
+  [
+    'a StatefulSet’s node is cordoned',
+    'database',
+    ['kubectl cordon $NODE'],
+    [/replacement for db-0 would now stay Pending/],
+  ],
   [
     'a node is tainted and cordoned',
     'web',
@@ -229,14 +238,14 @@ const ROWS: readonly Row[] = [
     'the only pod is recreated',
     'shop',
     ['kubectl rollout restart deployment/web'],
-    [/Recreate, the Deployment controller stops one pod before/],
+    [/Recreate, the old pod stops first/],
     [patchWeb({ replicas: 1, strategy: { type: 'Recreate', rollingUpdate: null } })],
   ],
   [
     'the kubelet stops for a while',
     'shop',
     [fault('kubelet-stop', '$NODE'), 'sleep 100', HEAL],
-    [/The containers .* keep running, but their pods leave the endpoints/, /is back after 10. s/, /request/],
+    [/containers keep running, but their pods leave the endpoints/, /No pod is evicted/, /request/],
   ],
   [
     'a second drain times out',
@@ -289,7 +298,7 @@ const ROWS: readonly Row[] = [
     'a readiness probe fails',
     'probed',
     [fault('probe-fail', 'default/$POD', { probe: 'readiness' })],
-    [/gets no requests from its Service, but is not restarted/],
+    [/gets no requests, but is not restarted/],
   ],
   [
     'a liveness probe fails',
@@ -302,11 +311,7 @@ const ROWS: readonly Row[] = [
     'a node dies',
     'shop',
     [POWER_OFF],
-    [
-      /NotReady after/,
-      /evicted after 6 min, when .*, and the ReplicaSet controller replaces/,
-      /Within 4. s, .* requests fail/,
-    ],
+    [/NotReady after/, /replaces the pod, but only after 6 minutes/, /requests failed within 4. s/],
   ],
   ['a node is away for 20 s', 'web', [POWER_OFF, 'sleep 20', HEAL], [/back within the grace period/]],
   [
@@ -319,9 +324,9 @@ const ROWS: readonly Row[] = [
     'a node is away for 2 min',
     'web',
     [POWER_OFF, 'sleep 120', HEAL],
-    [/No pod is evicted.*tolerate an absence of 5 min/],
+    [/No pod is evicted.*within the tolerated 5 minutes/],
   ],
-  ['a node without users dies', 'web', [POWER_OFF], [/evicted after 6 min, when its toleration runs out/]],
+  ['a node without users dies', 'web', [POWER_OFF], [/replaces the pod, but only after 6 minutes/]],
   [
     'a dead node is marked as out of service',
     'web',
@@ -333,7 +338,7 @@ const ROWS: readonly Row[] = [
     'a rollout begins before a dead node is noticed',
     'shop',
     ['kubectl set image deployment/web app=nginx:1.28'],
-    [/had to wait until a new pod on the failed node/],
+    [/waits until a new pod on the failed node/],
     [POWER_OFF],
   ],
   [
@@ -353,7 +358,7 @@ const ROWS: readonly Row[] = [
     'a StatefulSet grows while one of its pods cannot be scheduled',
     'database',
     ['kubectl cordon kind-worker kind-worker2 kind-worker3', 'kubectl scale statefulset db --replicas=5'],
-    [/only 4 of its 5 pods, because it waits for one that is not ready/, /Pending, because of a cordon|are cordoned/],
+    [/stops at 4 pods, waiting for one to become ready/, /Pending, because of a cordon|are cordoned/],
   ],
   [
     'a Job is started by hand from a CronJob',
@@ -372,13 +377,13 @@ const ROWS: readonly Row[] = [
     'a rollout waits for the scheduler',
     'web',
     [stop('scheduler'), 'kubectl set image deployment/web app=nginx:1.28', HEAL],
-    [/At first, the rollout .*Pending.*, because the scheduler is down/, /finishes the rollout/],
+    [/At first, the rollout is stuck: the scheduler is down/, /finishes the rollout/],
   ],
   [
     'a Service loses its selector',
     'web',
     [`kubectl patch service web -p '{"spec":{"selector":null}}'`],
-    [/^Without a selector, nothing updates the endpoints of the Service web\. The 3 existing/],
+    [/^Without a selector, nothing updates the endpoints of the Service web\.$/],
   ],
   [
     'a pod is not ready while the controller manager is down',
@@ -399,7 +404,7 @@ const ROWS: readonly Row[] = [
     [stop('controller-manager'), 'kubectl delete endpointslice -l kubernetes.io/service-name=web', HEAL],
     [/recreates the EndpointSlice/],
   ],
-  ['a node dies and comes back', 'shop', [POWER_OFF, HEAL], [/evicted/, /No pod moves back/]],
+  ['a node dies and comes back', 'shop', [POWER_OFF, HEAL], [/replaces the pod/, /No pod moves back/]],
   [
     'a node loses the label that its pods select',
     'web',
@@ -420,15 +425,20 @@ const ROWS: readonly Row[] = [
     'an uncordoned node gets pods from a later step',
     'web',
     [DRAIN, 'kubectl uncordon $NODE', 'kubectl scale deployment web --replicas=6'],
-    [/^(?!.*moves back).*creates 3 pods/],
+    [/^(?!.*moves back).*3 new pods are ready/],
   ],
   ['a dead node comes back', 'web', [HEAL], [/No pod moves back/], [POWER_OFF, 'sleep 420']],
-  ['a node is off for half a minute', 'web', [POWER_OFF, 'sleep 30', HEAL], [/NotReady after 4. s/, /back after 4. s/]],
+  [
+    'a node is off for half a minute',
+    'web',
+    [POWER_OFF, 'sleep 30', HEAL],
+    [/NotReady after 4. s/, /back within the tolerated/],
+  ],
   [
     'a node is cut off and returns',
     'shop',
     [fault('partition', '$NODE', { to: 'kind-control-plane' }), 'sleep 420', HEAL],
-    [/evicted/, /keep running/, /No pod moves back/],
+    [/replaces the pod/, /keep running/, /No pod moves back/],
   ],
   [
     'the node of a bare pod is off for eight minutes',
@@ -441,7 +451,7 @@ const ROWS: readonly Row[] = [
     'a rollout happens while a node is off',
     'shop',
     [POWER_OFF, 'sleep 70', 'kubectl rollout restart deployment', 'sleep 100', HEAL],
-    [/through a new ReplicaSet/],
+    [/new ReplicaSet gradually replaces/],
   ],
   [
     'a dead node is deleted, and its machine comes back',
@@ -469,7 +479,7 @@ const ROWS: readonly Row[] = [
     'a pod runs one command and is removed',
     'web',
     ['kubectl run once --rm -it --restart=Never --image=busybox -- true'],
-    [/^(?!.*stores).*keep running/],
+    [/^(?!.*stores).*Pod once is gone/],
   ],
   ['a node is off for two minutes', 'web', [POWER_OFF, 'sleep 120', HEAL], [/restarts the container in the same pod/]],
   [
@@ -490,7 +500,7 @@ const ROWS: readonly Row[] = [
     [
       `cat <<EOF | kubectl apply -f -\n${workload('Deployment', 'api', 'replicas: 2')}\nEOF\nkubectl delete service web`,
     ],
-    [/creates 2 pods of api/, /Nothing recreates the Service web/],
+    [/2 new pods of api are ready/, /Nothing recreates the Service web/],
   ],
   ['a node reboots', 'shop', [fault('node-reboot', '$NODE')], [/same pod/]],
   [
@@ -503,16 +513,11 @@ const ROWS: readonly Row[] = [
     'a node is cut off',
     'shop',
     [fault('partition', '$NODE', { to: 'kind-control-plane' })],
-    [/evicted/, /containers .* keep running/],
+    [/replaces the pod/, /containers keep running/],
   ],
   ['a bare pod’s node dies', 'bare', [POWER_OFF], [/nothing recreates it/]],
   ['a node is added', 'web', [{ act: 'machine', command: { do: 'add' } }], [/No running pod moves to/]],
-  [
-    'a node is cordoned',
-    'web',
-    ['kubectl cordon $NODE'],
-    [/takes no new pods, but the pod that is there keeps running/],
-  ],
+  ['a node is cordoned', 'web', ['kubectl cordon $NODE'], [/takes no new pods, but its pod keeps running/]],
   [
     'a node is drained',
     'agents',
@@ -530,7 +535,7 @@ const ROWS: readonly Row[] = [
   ['a bare pod is in the drain’s way', 'bare', [DRAIN], [/command fails.*no controller/]],
   ['a node gets a NoExecute taint', 'web', ['kubectl taint node $NODE a=b:NoExecute'], [/evicted/]],
   // Components.
-  ['the kubelet stops', 'shop', [fault('kubelet-stop', '$NODE')], [/NotReady/, /containers .* keep running/]],
+  ['the kubelet stops', 'shop', [fault('kubelet-stop', '$NODE')], [/NotReady/, /containers keep running/]],
   [
     'a container crashes without its kubelet',
     'web',
@@ -543,7 +548,7 @@ const ROWS: readonly Row[] = [
     'a pod is deleted without kube-proxy',
     'shop',
     [fault('kube-proxy-stop', 'kind-worker'), 'kubectl delete pod $POD'],
-    [/still send requests/, /kube-proxy is down/],
+    [/still sends requests/, /Without kube-proxy/],
   ],
   [
     'the scheduler crashes',
@@ -562,7 +567,7 @@ const ROWS: readonly Row[] = [
     'the scheduler returns',
     'web',
     [stop('scheduler'), SCALE, HEAL],
-    [/At first, 2 pods stay Pending/, /scheduler places/],
+    [/At first, 2 pods stay Pending/, /Pending pods get their nodes/],
   ],
   [
     'a pod is deleted without controllers',
@@ -577,7 +582,7 @@ const ROWS: readonly Row[] = [
     [/Without the controller manager, no pod is created/],
   ],
   ['a node dies without controllers', 'shop', [stop('controller-manager'), POWER_OFF], [/still shows Ready/]],
-  ['the API server stops', 'shop', [stop('apiserver')], [/kubectl fails/, /keep running/, /No request fails/]],
+  ['the API server stops', 'shop', [stop('apiserver')], [/kubectl fails/, /keep running/, /No request failed/]],
   [
     'the app is scaled without the API server',
     'web',
@@ -623,7 +628,7 @@ const ROWS: readonly Row[] = [
     'a ConfigMap is deleted',
     'variables',
     ['kubectl delete configmap settings'],
-    [/keep running, but a new pod could not start/],
+    [/keep running, but new ones could not start/],
   ],
   [
     'a pod is deleted after its ConfigMap',
@@ -683,7 +688,7 @@ const ROWS: readonly Row[] = [
     'a DaemonSet gets a new node',
     'agents',
     [{ act: 'machine', command: { do: 'add' } }],
-    [/DaemonSet controller creates one pod/],
+    [/One new pod of logs is ready on kind-worker4/],
   ],
   ['a Job runs', 'web', ['kubectl create job once --image=busybox -- echo done'], [/Job once completes/]],
   [
@@ -723,14 +728,14 @@ const ROWS: readonly Row[] = [
       `kubectl patch statefulset db -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":2}}}}'`,
       'kubectl set image statefulset/db app=nginx:1.28',
     ],
-    [/Only 1 pod/],
+    [/Only 1 of 3 pods/],
   ],
   ['a StatefulSet is deleted', 'database', ['kubectl delete statefulset db'], [/3 PersistentVolumeClaims stay/]],
   [
     'a pod on a dead node is deleted by force',
     'database',
     ['kubectl delete pod db-0 --force --grace-period=0'],
-    [/creates db-0/, /Pending/],
+    [/Pending, because a volume cannot move/],
     [POWER_OFF, 'sleep 420'],
   ],
   [
@@ -758,7 +763,7 @@ const ROWS: readonly Row[] = [
     'the controllers return',
     'web',
     [stop('controller-manager'), SCALE, HEAL],
-    [/At first, without the controller manager/, /creates 2 pods/],
+    [/At first, without the controller manager/, /2 new pods are ready/],
   ],
   [
     'a pod with a higher priority needs room',
@@ -776,7 +781,7 @@ const ROWS: readonly Row[] = [
     'a new app is deployed',
     'web',
     ['kubectl create deployment api --image=nginx --replicas=2'],
-    [/creates 2 pods of api/],
+    [/2 new pods of api are ready/],
   ],
   ['the process in a container is killed', 'web', ['kubectl exec $POD -- kill 1'], [/kubelet restarts the container/]],
   ['the network plugin is deleted', 'shop', ['kubectl -n kube-system delete daemonset kindnet'], [/garbage collector/]],
@@ -785,7 +790,7 @@ const ROWS: readonly Row[] = [
     'the users’ entry node is off for a while',
     'calling',
     [fault('node-power-off', 'kind-worker'), 'sleep 100', HEAL],
-    [/users come in through node kind-worker, which is down/],
+    [/users came in through node kind-worker, which was down/],
   ],
   [
     'CoreDNS dies with the control plane',
@@ -803,7 +808,7 @@ const ROWS: readonly Row[] = [
     'a backend is away for a while',
     'calling',
     ['kubectl scale deployment api --replicas=0', 'sleep 30', 'kubectl scale deployment api --replicas=1'],
-    [/because the Service api has no ready endpoints/],
+    [/because the Service api had no ready endpoints/],
   ],
   [
     'a pod is deleted while the registry fails',
@@ -821,13 +826,13 @@ const ROWS: readonly Row[] = [
     'a pod is deleted by force, and its node comes back',
     'database',
     [POWER_OFF, 'sleep 60', 'kubectl delete pod db-0 --force', 'sleep 60', HEAL],
-    [/At first, one pod stays Pending/, /only on/, /scheduler places/],
+    [/At first, one pod stays Pending/, /volume cannot move/, /Pending pod gets/],
   ],
   [
     'a bad image is rolled out with Recreate',
     'shop',
     [BAD_IMAGE],
-    [/Recreate has removed all old pods/],
+    [/Recreate removed all old pods/],
     [patchWeb({ strategy: { type: 'Recreate', rollingUpdate: null } })],
   ],
   // What a later step overrules.
@@ -841,7 +846,7 @@ const ROWS: readonly Row[] = [
     'a ConfigMap is changed and put back',
     'variables',
     [RECOLOUR, RECOLOUR.replace('red', 'blue')],
-    [/^At first, 2 pods keep running with the old values[^.]*\.$/],
+    [/^At first, 2 pods keep the old values[^.]*\.$/],
   ],
   [
     'a budget is deleted during a drain',

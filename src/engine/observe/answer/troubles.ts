@@ -9,6 +9,7 @@ import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import type { AnswerFact, AnswerFacts, Obstacle, Weight } from '../../../words/facts.ts';
 import { timeOf } from '../../api/time.ts';
 import { hasRunOn, type Look, uidOf } from './look.ts';
@@ -135,8 +136,19 @@ function troubleOf(phase: Phase, app: App, pod: Pod): Trouble[] {
   ];
 }
 
-/** The findings that say why no node takes a pod. */
+/** The findings that say why no node takes a pod, or why it is not created. A volume's place explains the others. */
 const OBSTACLES: readonly Obstacle[] = [
+  'volume-pinned',
+  'volume-confined',
+  'class-missing',
+  'class-without-volumes',
+  'claim-without-volume',
+  'volume-unfit',
+  'volume-taken',
+  'scheduler-missing',
+  'pod-gated',
+  'quota-reached',
+  'pods-refused',
   'request-too-large',
   'no-room',
   'no-node-selected',
@@ -150,10 +162,12 @@ const OBSTACLES: readonly Obstacle[] = [
   'host-port-taken',
 ];
 
-/** What the diagnosis has found to keep an app's pods from being scheduled, if that is one thing. */
+/** What the diagnosis has found to keep an app's pods from being created or scheduled, if that is one thing. */
 function obstacleOf({ findings }: Look, { key }: App): Obstacle | undefined {
   const own = findings.filter(({ subject, symptoms }) => subject === key || symptoms.some(({ of }) => of === key));
-  return commonOf(own.flatMap(({ fact }) => OBSTACLES.find((say) => say === fact.say) ?? []));
+  const obstacleIn = ({ fact, details }: Finding): Obstacle | undefined =>
+    OBSTACLES.find((say) => [fact, ...details].some((one) => one.say === say));
+  return commonOf(own.flatMap((finding) => obstacleIn(finding) ?? []));
 }
 
 /** A kubelet keeps no copy of its pods, so after a restart it cannot start them without the API server. */
@@ -246,7 +260,7 @@ function shortageOf(phase: Phase, app: App): Clause[] {
     name: app.name,
     has,
     wanted,
-    ...(without && { without }),
+    ...(without ? { without } : { obstacle: obstacleOf(to, app) }),
     ...(has < wanted && !without && waitsInOrder(app) && { isInOrder: true as const }),
   } as const;
   const ready = app.writes.findLast(({ before, after }) => after && isReady(after) && !(before && isReady(before)));
@@ -258,7 +272,9 @@ function withStall(phase: Phase, app: App, troubles: readonly Clause[]): readonl
   const live = app.after.filter(isLive);
   const [suspect] = live.filter(isUnready).sort((a, b) => createdAt(b) - createdAt(a));
   const newest = suspect && revisionOf(suspect);
-  const [trouble] = troubles.filter(({ fact }) => /^pods-(pending|failing|unready)$/.test(fact.say));
+  const [trouble] = troubles.filter(
+    ({ fact: { say } }) => say === 'pods-pending' || say === 'pods-failing' || say === 'pods-unready',
+  );
   const old = live.filter((pod) => revisionOf(pod) !== newest);
   if (!trouble || !suspect || !old.every(isReady)) return troubles;
   const isRecreate = (app.object as Deployment).spec.strategy?.type === 'Recreate';

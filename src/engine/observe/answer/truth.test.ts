@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isReady } from '../../../model/api/conditions.ts';
 import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/objects/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
 import { type Clause, perform, type SimulatedCluster } from '../../index.ts';
 import { bySuite, SEED } from '../../testing/effort.ts';
@@ -69,6 +69,8 @@ function holds({ fact, objects }: Clause, before: SimulatedCluster, after: Simul
   const isOfApp = !objects[0]?.includes('/kube-system/');
   const node = objectIn(after, objects[0]) as Node | undefined;
   const isApiUp = (): boolean => after.fork().run('kubectl create configmap probe').status === 0;
+  const haveRunOn = podsIn(before).every((old) => !isLive(old) || !isReady(old) || objectIn(after, keyIn(old)));
+  if ('runsOn' in fact && !haveRunOn) return false;
   switch (fact.say) {
     case 'no-request-fails':
       return failed === 0;
@@ -76,8 +78,8 @@ function holds({ fact, objects }: Clause, before: SimulatedCluster, after: Simul
       return failed === fact.count;
     case 'requests-keep-failing':
       return (after.users()[0]?.served?.percent ?? 0) < 100 || failed > 0;
-    case 'pods-untouched':
-      return pods.filter((pod) => oldOf(pod) && isLive(pod)).length >= fact.count;
+    case 'repaired':
+      return after.diagnosis().findings.length < before.diagnosis().findings.length;
     case 'pods-added':
     case 'pods-replaced':
       return !isOfApp || pods.filter((pod) => !oldOf(pod)).length >= fact.count;
@@ -158,10 +160,11 @@ it('an answer is short, changes nothing, and says what then happens', { timeout:
     fc.property(fc.array(anyStep, { maxLength: 2 }), anySituation, (given, situation) => {
       const { cluster, steps } = prepared({ ask: '', on: 'shop', given, steps: situation, says: [] });
       const digest = cluster.digest();
-      const { sentence, facts, more, until } = cluster.whatIf(...steps);
+      const { headline, sentence, facts, more, until } = cluster.whatIf(...steps);
       expect(cluster.digest()).toBe(digest);
       expect(sentence).toMatch(/^(\S+ ){0,39}\S+$/);
-      expect(sentence).not.toMatch(/undefined|NaN|Infinity/);
+      expect(headline).toMatch(/^(\S+ ){0,13}\S+$/);
+      expect(headline + sentence).not.toMatch(/undefined|NaN|Infinity/);
       const clauses = [...facts, ...more];
       // After a command that does not end, the later steps are taken at another terminal.
       fc.pre(steps.length === 1 || !clauses.some(({ fact }) => fact.say === 'step-hangs'));

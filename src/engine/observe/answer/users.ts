@@ -1,6 +1,8 @@
 /** What the users feel of a change. */
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
-import type { RequestCause } from '../../../words/facts.ts';
+import type { AnswerFact, FindingFact, RequestCause } from '../../../words/facts.ts';
+import { nameOf } from '../diagnosis/cause.ts';
 import type { Look } from './look.ts';
 import { clauseOf } from './phase.ts';
 import type { Recording, RequestCount } from './recording.ts';
@@ -67,17 +69,29 @@ export function clausesOfUsers(
   if (anyway > STRAY || (anyway > 0 && last.failed <= anyway + STRAY)) return [];
   const before = requests[requests.indexOf(first) - 1] ?? { at: start.at, sent: 0 };
   const isAll = last.failed >= ENOUGH && last.failed >= ALL * (latest.sent - before.sent);
-  const why = unlessTold(changed.failures.mainCause(), told);
+  const cause = changed.failures.mainCause();
+  // Calls to a Service that is only being created would not have worked without it either.
+  const isNew = (name: string): boolean => !start.list('Service').some((one) => nameOf(keyIn(one)) === name);
+  if (cause?.is === 'no-endpoints' && !cause.isMostly && isNew(cause.service)) return [];
+  const why = unlessTold(cause, told);
   const fact = { say: 'requests-failed', count: last.failed, forMs: latest.at - before.at, isAll, ...why } as const;
   return [clauseOf(fact, isAll ? 'decisive' : 'reason', [latest, { at: Math.min(...times, settledAt) }])];
 }
+
+/** These say why pods cannot look up names. */
+const OF_DNS: readonly (AnswerFact | FindingFact)['say'][] = [
+  'names-fail',
+  'rules-stale',
+  'policy-blocks-dns',
+  'dns-service-missing',
+];
 
 /** The cause of failed requests, unless another clause says the same or traces it further. */
 function unlessTold(cause: RequestCause | undefined, told: readonly Clause[]): { cause?: RequestCause } {
   const says = ({ fact, isPassing }: Clause): boolean => {
     if (isPassing) return false;
-    if (cause?.is === 'dns')
-      return /^(names-fail|rules-stale|policy-blocks-dns)$/.test(fact.say === 'reason' ? fact.finding.say : fact.say);
+    if (cause?.is === 'dns') return OF_DNS.includes(fact.say === 'reason' ? fact.finding.say : fact.say);
+    if (cause?.is === 'dead-node') return fact.say === 'node-not-ready';
     if (cause?.is === 'no-name') return fact.say === 'reason';
     return (
       cause?.is === 'no-endpoints' && (fact.say === 'reason' || (fact.say === 'endpoints-changed' && fact.to === 0))

@@ -134,6 +134,8 @@ const holderKeyOf = (from: string, { secret, configMap = '' }: InferredCall['sou
   keyOf(secret ? 'Secret' : 'ConfigMap', splitKey(from).namespace, secret ?? configMap);
 
 export function missingService(exam: Examination, from: string, subject: string): Cause {
+  // Pods ask it because their kubelet says so, and never by its name.
+  if (subject === CLUSTER_DNS) return { subject, fact: { say: 'dns-service-missing' } };
   const caller = exam.object(from);
   const calls = caller
     ? [...exam.calls.ofPods(caller), ...exam.calls.of(caller), ...exam.calls.afterRestart(caller)]

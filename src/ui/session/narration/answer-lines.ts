@@ -1,26 +1,34 @@
 /** Puts an answer into the page's language. This is loaded with the first action. */
 import type { Answer, Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerLine } from '../../../scene/health/what-is-said.ts';
-import { type ClauseWords, clauseWordsIn, fitting, rankOf } from '../../../words/answers.ts';
+import { type Chosen, partsOf } from '../../../words/answer-parts.ts';
+import { type AnswerWords, answerWordsIn } from '../../../words/answers.ts';
 import { NO_TRANSLATION, PAGE_TRANSLATION, type Translation } from '../../../words/catalogue.ts';
 import { findingWordsIn } from '../../../words/findings.ts';
 import { say } from '../../../words/index.ts';
 
-const wordsIn = (translation: Translation): ClauseWords =>
-  clauseWordsIn(translation, findingWordsIn(translation, say).sentence);
+const wordsIn = (translation: Translation): AnswerWords =>
+  answerWordsIn(translation, findingWordsIn(translation, say).sentence);
 
 const WORDS = wordsIn(PAGE_TRANSLATION);
 const ENGLISH = PAGE_TRANSLATION === NO_TRANSLATION ? WORDS : wordsIn(NO_TRANSLATION);
 
-export const linesOf = ({ clauses }: Answer): AnswerLine[] =>
-  [...fitting(clauses, ENGLISH).values()].map((clause) => ({
-    text: WORDS(clause),
-    at: clause.at,
-    objects: clause.objects,
-    isDecisive: clause.weight === 'decisive' || clause.weight === 'refusal',
-    rank: rankOf(clause),
-    lost: lostIn(clause.fact),
-  }));
+export function linesOf({ clauses }: Answer): AnswerLine[] {
+  if (clauses.length === 0) return [];
+  const { headline, users, wrong } = partsOf(clauses, ENGLISH.clause);
+  // Nothing is said below a headline that has not come true yet.
+  const from = Math.min(...[...headline.keys()].map(({ at }) => at));
+  const linesFor = (chosen: Chosen<Clause>, label?: string): AnswerLine[] =>
+    [...chosen.values()].map((clause) => ({
+      text: WORDS.clause(clause),
+      at: Math.max(from, clause.at),
+      objects: clause.objects,
+      isDecisive: label === undefined || clause.weight === 'decisive',
+      label,
+      lost: lostIn(clause.fact),
+    }));
+  return [...linesFor(headline), ...linesFor(users, WORDS.labels.users), ...linesFor(wrong, WORDS.labels.wrong)];
+}
 
 function lostIn(fact: Clause['fact']): string | undefined {
   if (fact.say === 'api-down') return fact.because === 'etcd' || fact.because === 'quorum' ? 'etcd' : 'apiserver';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { lossesOf } from '../../../model/traffic/tallies.ts';
-import { divided } from '../../../scene/health/answer-lead.ts';
+import { divided, type Passage, wordsOfAnswer } from '../../../scene/health/answer-lead.ts';
 import type { AnswerLine, Said, Verdict } from '../../../scene/health/what-is-said.ts';
 import { numbersComponents } from '../../../scene/kit/caption.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
@@ -162,14 +162,11 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
   </p>
 );
 
-/** So many words fit into the headline's one line. */
-const MOST_HEADLINE_WORDS = 15;
-
-/** A phone has room for the answer's headline, and shows the rest when it is asked for. Elsewhere side notes need room. */
+/** A phone has room for the answer's headline, and shows the rest when it is asked for. */
 function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): ReactNode {
   const [isOpened, setOpened] = useState(false);
   const isFolded = useMedia('(max-width: 519px)') && !isOpened;
-  const { lead, rest } = divided(lines, MOST_HEADLINE_WORDS);
+  const { headline, notes } = divided(lines);
   const more = (
     <button type="button" className={styles.more} onClick={() => setOpened(true)}>
       {STORY_TEXT.wholeAnswer}
@@ -177,16 +174,15 @@ function AnswerLines({ lines }: { readonly lines: readonly AnswerLine[] }): Reac
   );
   return (
     <p className={styles.answer} data-answer="">
-      <span>{lead.map((line) => clause(line))}</span>
-      {rest.length > 0 && (
-        <span>{isFolded ? more : rest.map((line) => clause(line, !(line.isDecisive || isOpened)))}</span>
-      )}
+      <span>{passage(headline)}</span>
+      {notes.length > 0 && <span className={styles.notes}>{isFolded ? more : notes.map(passage)}</span>}
     </p>
   );
 }
 
-const clause = ({ text, objects, rank = 0 }: AnswerLine, isOptional = false): ReactNode => (
-  <span key={`${isOptional} ${text}`} data-optional={isOptional ? rank : undefined}>
+const passage = ({ label, text, objects }: Passage): ReactNode => (
+  <span key={text}>
+    {label && <b>{label + spaceAfter(label)}</b>}
     <Named text={text} objects={objects} />
     {spaceAfter(text)}
   </span>
@@ -196,10 +192,11 @@ const clause = ({ text, objects, rank = 0 }: AnswerLine, isOptional = false): Re
 function Announced({ said }: { readonly said: Said }): ReactNode {
   const fact = useStore(useSession().story, (state) => (headOfBurst(state) ? undefined : state.beat?.fact));
   const isWaiting = useIsWaiting();
-  const text = isWaiting ? { lead: STORY_TEXT.waiting, rest: '' } : fact && beatText(fact);
+  const step = isWaiting ? { lead: STORY_TEXT.waiting, rest: '' } : fact && beatText(fact);
+  const text = said.voice === 'answer' ? wordsOfAnswer(said.lines) : step;
   return (
     <p className="visually-hidden" aria-live="polite">
-      {said.voice === 'answer' ? said.lines.map((line) => line.text).join(' ') : text && `${text.lead} ${text.rest}`}
+      {text && `${text.lead} ${text.rest}`}
     </p>
   );
 }

@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../../model/protocol/story.ts';
-import { divided } from '../../../../scene/health/answer-lead.ts';
+import { divided, type Passage } from '../../../../scene/health/answer-lead.ts';
 import type { AnswerLine } from '../../../../scene/health/what-is-said.ts';
 import type { Situation } from '../../../../scene/kit/scene.ts';
 import { waitText } from '../../../../scene/kit/sentence.ts';
+import { spaceAfter } from '../../../../words/writing.ts';
 import AtRest from '../../../features/health/AtRest.tsx';
 import { RepairOfSaid } from '../../../features/selection/RepairButton.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
@@ -119,17 +120,21 @@ export function Narration(): ReactNode {
   );
 }
 
-/** The weightiest clauses are the headline, and the others stand below it. */
 function Answer({ lines, room }: { readonly lines: readonly AnswerLine[]; readonly room: string }): ReactNode {
-  const { lead, rest } = divided(lines);
+  const { headline, notes } = divided(lines);
   return (
     <Fitted className={styles.words} most={1.9} content={lines.map(({ text }) => text).join(' ')} room={room}>
       <div className={styles.sentence} data-answer="">
-        <p>{lead.map(clause)}</p>
-        {rest.length > 0 && <p className={styles.details}>{rest.map(clause)}</p>}
+        <p>{passage(headline)}</p>
+        {notes.length > 0 && <p className={styles.details}>{notes.map(passage)}</p>}
       </div>
     </Fitted>
   );
 }
 
-const clause = ({ text, objects }: AnswerLine): ReactNode => <Sentence key={text} lead={text} objects={objects} />;
+const passage = ({ label, text, objects }: Passage): ReactNode => (
+  <Fragment key={text}>
+    {label && <b>{label + spaceAfter(label)}</b>}
+    <Sentence lead={text} objects={objects} />
+  </Fragment>
+);

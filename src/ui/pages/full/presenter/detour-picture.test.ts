@@ -17,7 +17,7 @@ import { keyIn } from '../../../../model/objects/keys.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
 import type { Answer } from '../../../../model/protocol/answer.ts';
 import type { Fault } from '../../../../model/state/faults.ts';
-import { divided, MOST_LEAD_WORDS } from '../../../../scene/health/answer-lead.ts';
+import { divided } from '../../../../scene/health/answer-lead.ts';
 import type { AnswerLine } from '../../../../scene/health/what-is-said.ts';
 import { Apps } from '../../../../scene/kit/apps.ts';
 import { PictureWatch } from '../../../../scene/kit/can-show.ts';
@@ -95,12 +95,11 @@ interface Outcome {
   readonly hasChanged: boolean;
 }
 
-/** An answer leads with a decisive clause if it has one, and with no more than a headline has room for. */
+/** An answer leads with a headline. */
 function expectHeadline(lines: readonly AnswerLine[]): void {
-  const { lead, rest } = divided(lines);
-  expect(new Set([...lead, ...rest])).toEqual(new Set(lines));
-  expect(lead.some(({ isDecisive }) => isDecisive)).toBe(lines.some(({ isDecisive }) => isDecisive));
-  if (lead.length > 1) expect(lead.flatMap(({ text }) => text.split(' ')).length).toBeLessThanOrEqual(MOST_LEAD_WORDS);
+  const { label, text } = divided(lines).headline;
+  expect(label).toBe('');
+  expect(text).toMatch(/^(\S+ ){0,13}\S+$/);
 }
 
 /** Tells the story step by step. At each step it checks the colours, and the Services on the map. */

@@ -1,0 +1,175 @@
+// @module-tag slow
+
+import { describe, expect, it } from 'vitest';
+import type { Answer } from '../../../model/protocol/answer.ts';
+import { type Chosen, partsOf, type Sayable } from '../../../words/answer-parts.ts';
+import { answerWordsIn } from '../../../words/answers.ts';
+import { NO_TRANSLATION } from '../../../words/catalogue.ts';
+import { findingWordsIn } from '../../../words/findings.ts';
+import { languageOf } from '../../../words/language.ts';
+import { bySuite } from '../../testing/effort.ts';
+import { container, prepared, type Question, type Step, workload } from './test-clusters.ts';
+
+const WORDS = answerWordsIn(
+  NO_TRANSLATION,
+  findingWordsIn(NO_TRANSLATION, languageOf(NO_TRANSLATION).sentence).sentence,
+);
+
+const fault = (kind: string, target: string, more = {}): Step => ({ act: 'inject', fault: { kind, target, ...more } });
+const apply = (text: string): Step => ({ act: 'apply', text });
+const POWER_OFF = fault('node-power-off', '$NODE');
+const BAD_IMAGE = 'kubectl set image deployment/web app=nginx:no-such-tag';
+const BAD_SELECTOR = 'kubectl set selector service web app=wbe';
+const GOOD_SELECTOR = 'kubectl set selector service web app=web';
+const NOTHING = /^$/;
+
+interface Case extends Omit<Question, 'says'> {
+  readonly headline: RegExp;
+  readonly users?: RegExp;
+  readonly wrong?: RegExp;
+}
+
+const QUICK: readonly Case[] = [
+  {
+    ask: 'a node dies while a rollout is stuck',
+    on: 'shop',
+    given: [BAD_IMAGE],
+    steps: [POWER_OFF],
+    headline: /^Kubernetes replaces .*, but only after 6 minutes\.$/,
+    users: /^\d+ requests failed within 4\d s\.$/,
+    wrong: /^kind-worker\d? has no power\./,
+  },
+  {
+    ask: 'a harmless change has no notes',
+    on: 'shop',
+    steps: ['kubectl annotate deployment web owner=me'],
+    headline: /no running pod changes/,
+    users: NOTHING,
+    wrong: NOTHING,
+  },
+  {
+    ask: 'a selector is corrected',
+    on: 'shop',
+    given: [BAD_SELECTOR],
+    steps: [GOOD_SELECTOR],
+    headline: /^That fixes it\. 3 running pods join the Service web\.$/,
+    users: /^Requests succeed again/,
+    wrong: NOTHING,
+  },
+  {
+    ask: 'one of two mistakes is corrected',
+    on: 'web',
+    given: [BAD_SELECTOR, BAD_IMAGE],
+    steps: [GOOD_SELECTOR],
+    headline: /^One problem is fixed\./,
+    wrong: /no-such-tag/,
+  },
+  {
+    ask: 'etcd is slow',
+    on: 'web',
+    steps: [fault('etcd-slow-disk', 'etcd@kind-control-plane', { fsyncMs: 3_000 })],
+    headline: /^Changes are slow, and .* losing (its lease|their leases)\.$/,
+    wrong: /^(?!.*(nothing can|would)).*/i,
+  },
+  {
+    ask: 'a LimitRange is created',
+    on: 'web',
+    steps: [
+      apply(
+        '{apiVersion: v1, kind: LimitRange, metadata: {name: modest}, spec: {limits: [{type: Container, default: {memory: 128Mi}}]}}',
+      ),
+    ],
+    headline: /new pods get limits.memory: 128Mi/,
+  },
+  {
+    ask: 'the Service of the cluster DNS is deleted',
+    on: 'calling',
+    steps: ['kubectl -n kube-system delete service kube-dns'],
+    headline: /cannot resolve Service names/,
+    wrong: /^(?!.*calls the Service)/,
+  },
+  {
+    ask: 'a missing Service is created',
+    on: 'web',
+    given: [
+      apply(workload('Deployment', 'prices', 'replicas: 1')),
+      "kubectl set env deployment/web PRICES_URL='http://prices/'",
+      { act: 'ask', users: { to: 'Service/default/web', perSecond: 1, followsCalls: true } },
+    ],
+    steps: ['kubectl expose deployment prices --port=80'],
+    headline: /Service prices has 1 ready endpoint/,
+    users: /^(?!.*no ready endpoints)/,
+  },
+];
+
+const FURTHER: readonly Case[] = [
+  {
+    ask: 'a node dies after a bad rollout',
+    on: 'shop',
+    steps: [BAD_IMAGE, POWER_OFF],
+    headline: /^Kubernetes replaces/,
+    wrong: /no-such-tag|rollout is stuck/,
+  },
+  {
+    ask: 'a new app crashes',
+    on: 'web',
+    steps: [apply(workload('Deployment', 'api', 'replicas: 1', `containers: [${container('command: ["false"]')}]`))],
+    headline: /^One pod of api keeps crashing/,
+    wrong: /code 1/,
+  },
+  {
+    ask: 'a pod is relabelled',
+    on: 'shop',
+    steps: ['kubectl label pod $POD app=debug --overwrite'],
+    headline: /releases one pod, which keeps running\. One new pod is ready/,
+  },
+  {
+    ask: 'a stray pod has the Service’s label',
+    on: 'web',
+    steps: ['kubectl run stray --image=nginx -l app=web'],
+    headline: /Service web has 4 ready endpoints/,
+  },
+  {
+    ask: 'a StatefulSet’s node dies and comes back',
+    on: 'database',
+    steps: [POWER_OFF, { act: 'heal' }],
+    headline: /db-0.*, but only after the repair/,
+    wrong: NOTHING,
+  },
+];
+
+function partsFor({ ask, on, given, steps: asked }: Case): Record<'headline' | 'users' | 'wrong', string> {
+  const { cluster, steps } = prepared({ ask, on, given, steps: asked, says: [] });
+  const work = cluster.answerTo(steps);
+  let step = work.next();
+  while (!step.done) step = work.next();
+  const { headline, users, wrong } = partsOf((step.value as Answer).clauses, WORDS.clause);
+  const textOf = (chosen: Chosen<Sayable>): string => [...chosen.values()].map(WORDS.clause).join(' ');
+  return { headline: textOf(headline), users: textOf(users), wrong: textOf(wrong) };
+}
+
+describe('the parts of an answer', () => {
+  it.each(bySuite({ ci: QUICK, long: [...QUICK, ...FURTHER] }))('$ask', (asked) => {
+    const parts = partsFor(asked);
+    for (const part of ['headline', 'users', 'wrong'] as const) expect(parts[part]).toMatch(asked[part] ?? '');
+  });
+});
+
+it.each([
+  [
+    'The Deployment "web" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"x"}}: field is immutable',
+    'spec.selector: field is immutable.',
+  ],
+  [
+    'Error from server (Forbidden): pods is forbidden: User "jane" cannot list resource "pods" in API group "" in the namespace "default"',
+    'User "jane" cannot list "pods" in the namespace "default".',
+  ],
+  [
+    'Error from server (Forbidden): error when creating "p.yaml": pods "a" is forbidden: exceeded quota: small, requested: pods=1, used: pods=3, limited: pods=3',
+    'exceeded quota: small, requested: pods=1, used: pods=3, limited: pods=3.',
+  ],
+])('a headline has the gist of the refusal %s', (message, gist) => {
+  const refusal: Sayable = { fact: { say: 'step-refused', message, isCommand: true }, weight: 'refusal' };
+  const [said] = partsOf([refusal], WORDS.clause).headline.values();
+  expect(said && WORDS.clause(said)).toBe(`The command fails: ${gist}`);
+});
