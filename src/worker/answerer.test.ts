@@ -79,6 +79,20 @@ describe('the answer to the last action', () => {
     expect(steps).not.toContain('rollout-stuck');
   });
 
+  it('comes for an action that has lasted long, whose story does not run it again', () => {
+    const host = withApp('story');
+    host.input(typing('kubectl exec -it deploy/web -- sh'));
+    host.send({ type: 'advance', ms: 30_000 });
+    host.pass();
+    const looks = vi.spyOn(Lookahead.prototype, 'goOn');
+    host.input(typing('kill 1'));
+    host.pass();
+    expect(looks).toHaveBeenCalled();
+    looks.mockRestore();
+    expect(host.beats.map(({ fact }) => fact.say)).toContain('container-crashed');
+    expect(factsIn(host)?.map(({ say }) => say)).toContain('containers-restarted');
+  });
+
   it('ends with the next click', () => {
     const host = withApp();
     host.input(CORDON);

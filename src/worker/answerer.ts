@@ -12,6 +12,8 @@ import { sliceOf } from './slice.ts';
 const MOST_KEPT = 16;
 /** So many actions may keep their copies of the cluster: a change, and a command that reads while it is worked out. */
 const MOST_UNDER_WAY = 2;
+/** An action whose inputs lie further apart, as in a shell in a container, takes too long to run again for a story. */
+const BRIEF_MS = 1_000;
 /** The story of chaos has no end. */
 const MOST_STEPS = 60;
 
@@ -54,7 +56,7 @@ export class Answerer {
     const moment = isOwn && !history.isLarge ? history.cluster.moment() : undefined;
     return () => {
       const input = history.entered.at(-1);
-      if (moment && input) keep(this.moments, input, moment);
+      if (moment && input) keep(this.moments, input, moment, MOST_KEPT);
     };
   }
 
@@ -85,6 +87,7 @@ export class Answerer {
 
   /** Call it whenever the inputs up to the shown moment may have changed. */
   follow(history: History | undefined): void {
+    this.job = undefined;
     const standing = history && this.standingIn(history);
     const { answer, isWhole, failure } = standing ?? {};
     const beats = this.host.tellsStories() || !standing || !isFinished(standing) ? undefined : standing.beats;
@@ -96,8 +99,10 @@ export class Answerer {
 
   /** A command that only reads leaves the answer to the action before it standing. Also chooses the next job. */
   private standingIn(history: History): Consequences | undefined {
-    this.job = this.shared && !isFinished(this.shared) && !this.isOn ? this.shared : undefined;
-    for (let inputs = history.entered; ; inputs = inputs.slice(0, startOfLastAction(inputs))) {
+    if (!this.isOn && this.shared?.isDecided === false) this.job = this.shared;
+    let inputs = history.entered;
+    // A longer walk would push the action that is being worked on out of those that are kept.
+    for (let left = MOST_KEPT; left > 0; left--, inputs = inputs.slice(0, startOfLastAction(inputs))) {
       const found = this.consequencesOfLast(history, inputs);
       if (found === undefined) return undefined;
       if (found.answer?.onlyReads) continue;
@@ -105,6 +110,7 @@ export class Answerer {
       const mayOnlyRead = !found.isDecided && !found.isChange && isOfLaptop(inputs.at(-1) as RecordedInput);
       if (!mayOnlyRead) return found;
     }
+    return undefined;
   }
 
   private consequencesOfLast(history: History, inputs: readonly RecordedInput[]): Consequences | undefined {
@@ -118,21 +124,22 @@ export class Answerer {
     if (known !== undefined) return known;
     const found = new Consequences({
       since: last.at,
+      isBrief: last.at - first.at <= BRIEF_MS,
       record: (audience) => {
         if (!this.host.hasScripts()) throw new Error('a script has not arrived');
         return history.cluster.answerTo(action, moment ?? history.momentBefore(first), audience);
       },
       copy: () => history.ahead(last.at).copy,
     });
-    keep(this.known, last, found);
+    keep(this.known, last, found, 2 * MOST_KEPT);
     for (const old of [...this.known.values()].slice(0, -MOST_UNDER_WAY)) old.dropCopies();
     return found;
   }
 }
 
-function keep<Value>(kept: Map<RecordedInput, Value>, input: RecordedInput, value: Value): void {
+function keep<Value>(kept: Map<RecordedInput, Value>, input: RecordedInput, value: Value, most: number): void {
   kept.set(input, value);
-  for (const old of [...kept.keys()].slice(0, -MOST_KEPT)) kept.delete(old);
+  for (const old of [...kept.keys()].slice(0, -most)) kept.delete(old);
 }
 
 const isFinished = ({ isDecided, isWhole, beats }: Consequences): boolean =>

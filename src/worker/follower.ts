@@ -129,7 +129,7 @@ export class Follower {
   }
 
   private get storyKey(): string {
-    return `${this.host.story.id} ${this.told?.since} ${this.told?.telling}`;
+    return `${this.host.story.id} ${this.told?.since} ${this.told?.telling} ${this.told?.leadsToAnswer}`;
   }
 
   private tell(history: History): void {
@@ -137,7 +137,7 @@ export class Follower {
     if (this.told === undefined || history.cluster.now < this.told.since) return;
     if (this.story !== this.storyKey) {
       story.tell(this.told.telling, undefined);
-      story.tellFrom(history, this.told.since);
+      story.tellFrom(history, this.told.since, this.told.leadsToAnswer === true);
       this.story = this.storyKey;
     }
     story.standAt(this.told.beat);

@@ -23,6 +23,8 @@ const MESSAGES_AT_ONCE = 50;
 interface Action {
   /** The time of its last act. */
   readonly since: number;
+  /** Otherwise the story does not wait until the recording has come to the last act, and has a copy of its own. */
+  readonly isBrief: boolean;
   record(audience: Audience): AnswerWork;
   /** The cluster just after that act, for a story whose action gets no recording. */
   copy(): StoryCopy;
@@ -131,6 +133,10 @@ export class Consequences implements Foresight {
   }
 
   private begin(): Pass {
+    const onChange = (): void => {
+      this.isChange = true;
+    };
+    if (!this.action.isBrief) return { ...this.alone(), work: this.action.record({ onChange }) };
     const onlooker: Onlooker = {
       begin: (copy) => {
         pass.story = storyOf(copy);
@@ -142,9 +148,6 @@ export class Consequences implements Foresight {
       takeOver: () => {
         pass.isAlone = true;
       },
-    };
-    const onChange = (): void => {
-      this.isChange = true;
     };
     const pass: Pass = { work: this.action.record({ onlooker, onChange }) };
     return pass;

@@ -1,5 +1,5 @@
 /** What experiments have shown about the findings of a diagnosis: which change is to blame, and for which symptom. */
-import { says } from '../../words/says.ts';
+import { says } from '../says.ts';
 import { type Change, type Finding, inOrderOfHarm, isOfUsers, type Prognosis, type Symptom } from './diagnosis.ts';
 
 export interface Blame {

@@ -13,6 +13,8 @@ export interface LeaderPosition {
   readonly told?: {
     readonly since: number;
     readonly telling: Telling;
+    /** Such a story has other steps. */
+    readonly leadsToAnswer?: boolean;
     readonly beat: number;
     readonly isShown: boolean;
     readonly burstFrom?: number;

@@ -7,8 +7,8 @@ import type { Unready } from '../../model/drill/survey.ts';
 import { isForLackOfRoom } from '../../model/machines/node-refusals.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Finding } from '../../model/protocol/diagnosis.ts';
+import { says } from '../../model/says.ts';
 import type { FindingFact } from '../../words/facts.ts';
-import { says } from '../../words/says.ts';
 
 const FIELDS: Readonly<Partial<Record<FindingFact['say'], Cause['field']>>> = {
   'kept-apart': 'podAntiAffinity',

@@ -4,7 +4,6 @@ import { HORIZON_MINUTES } from '../../model/protocol/forward.ts';
 import { translatedSubject } from '../../words/output.ts';
 import { waitForRetry } from '../kit/failures/missing-scripts.ts';
 import { STORY_TEXT } from '../kit/story-text.ts';
-import { answerStore } from './narration/answer.ts';
 import { KEPT_SKIPS } from './playback.ts';
 import { say } from './said.ts';
 import type { Session } from './session.ts';
@@ -14,7 +13,7 @@ import { TEXT } from './text.ts';
 /** Branches of the same name are numbered, as in "what if (2)". */
 const WITHOUT_NUMBER = /^.*?(?=(?: \(\d+\))?$)/;
 
-/** Puts what the source reports into the session's stores. A comparison and the bridge subscribe to their own events. */
+/** Puts what the source reports into the session's stores. Answers, a comparison and the bridge subscribe to their own events. */
 export function receive(session: Session, event: SourceEvent): void {
   const { mirror, past, playback } = session;
   switch (event.type) {
@@ -23,10 +22,6 @@ export function receive(session: Session, event: SourceEvent): void {
       break;
     case 'story':
       hearStory(session, event);
-      break;
-    case 'answered':
-      if (event.failure) console.error(`The answer to the last action failed: ${event.failure}`);
-      answerStore(session).setState({ standing: event });
       break;
     case 'history': {
       const branches = event.history.branches.map((one) => ({

@@ -124,18 +124,22 @@ export class Storyteller {
   }
 
   /** Looks at what follows from a moment of this branch: that is the present story now. */
-  tellFrom(history: History, since: number): void {
+  tellFrom(history: History, since: number, leadsToAnswer = this.leadsToAnswers): void {
     const recorded = this.telling === 'gist' ? this.recorded(history, since) : undefined;
     const { look, until } = recorded
       ? { look: recorded, until: Number.POSITIVE_INFINITY }
-      : this.lookFrom(history, since);
+      : this.lookFrom(history, since, leadsToAnswer);
     this.leave(this.lines.begin(history.branch, { telling: this.telling, since, until, changes: look.changes }));
     this.look = look;
   }
 
-  private lookFrom(history: History, since: number): { readonly look: Foresight; readonly until: number } {
+  private lookFrom(
+    history: History,
+    since: number,
+    leadsToAnswer: boolean,
+  ): { readonly look: Foresight; readonly until: number } {
     const { copy, until } = history.ahead(since);
-    return { look: new Lookahead(copy, this.telling, until, this.leadsToAnswers), until };
+    return { look: new Lookahead(copy, this.telling, until, leadsToAnswer), until };
   }
 
   private findPlace(now: number): void {

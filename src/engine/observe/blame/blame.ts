@@ -5,7 +5,7 @@
 
 import { type Blame, idOfSymptom, NO_BLAME } from '../../../model/protocol/blame.ts';
 import { type Finding, isOfUsers, type Repair } from '../../../model/protocol/diagnosis.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import type { FullDiagnosis } from '../diagnosis/findings.ts';
 import { type Step, stepsIn } from './actions.ts';
 import { changesOf } from './describe.ts';

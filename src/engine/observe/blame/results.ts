@@ -2,7 +2,7 @@
 
 import { idOfSymptom } from '../../../model/protocol/blame.ts';
 import type { Finding, Symptom } from '../../../model/protocol/diagnosis.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import type { Result } from './replay.ts';
 
 /**

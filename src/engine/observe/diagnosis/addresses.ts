@@ -9,7 +9,7 @@ import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { isProxy } from '../../../model/network/routes.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import { type Cause, nameOf, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import type { Evidence } from './failed-calls.ts';

@@ -5,7 +5,7 @@ import { matchesAll } from '../../../model/api/selectors.ts';
 import { callsOf } from '../../../model/apps/app-map.ts';
 import { brokenAmong } from '../../../model/apps/broken-calls.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import { serviceNamedBy } from './call-graph.ts';
 import { type Cause, nameOf, reachedThrough, withDetails } from './cause.ts';
 import { type Patient, runOf, serverBehind, specOf } from './container-run.ts';

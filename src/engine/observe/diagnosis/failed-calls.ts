@@ -5,8 +5,8 @@ import type { ContainerStatus, Pod, Service } from '../../../model/api/generated
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
+import { says } from '../../../model/says.ts';
 import type { Failure, SlowedBy } from '../../../model/views/users.ts';
-import { says } from '../../../words/says.ts';
 import { timeOf } from '../../api/time.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { CallGraph } from './call-graph.ts';

@@ -15,8 +15,8 @@ import {
   inOrderOfHarm,
   type Repair,
 } from '../../../model/protocol/diagnosis.ts';
+import { says } from '../../../model/says.ts';
 import type { FindingFact } from '../../../words/facts.ts';
-import { says } from '../../../words/says.ts';
 import { observeAutoscalers } from './autoscalers.ts';
 import { observeBudgets, whyPodStays } from './budgets.ts';
 import { CallGraph } from './call-graph.ts';

@@ -4,7 +4,7 @@ import type { Service, StatefulSet } from '../../../model/api/generated/types.ts
 import { matchesAll } from '../../../model/api/selectors.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import { type Cause, nameOf, titleOf } from './cause.ts';
 import { type Patient, runOf, specOf } from './container-run.ts';
 import { connectionErrorsOf } from './logs.ts';

@@ -12,7 +12,7 @@ import {
   type Prognosis,
   type Repair,
 } from '../../../model/protocol/diagnosis.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import type { ActTarget } from '../../inputs/acts/act-target.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

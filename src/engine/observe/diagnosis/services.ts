@@ -13,8 +13,8 @@ import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
 import type { Repair } from '../../../model/protocol/diagnosis.ts';
+import { says } from '../../../model/says.ts';
 import type { Fact, FindingFact } from '../../../words/facts.ts';
-import { says } from '../../../words/says.ts';
 import { listenersOf } from '../listeners.ts';
 import { type Cause, nameOf, type Observation, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';

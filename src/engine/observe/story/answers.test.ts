@@ -25,6 +25,7 @@ function toldOf(question: Question) {
   perform(cluster, act);
   const look = new Consequences({
     since: cluster.now,
+    isBrief: true,
     record: (audience) => cluster.answerTo(steps, before, audience),
     copy: () => cluster.fork(),
   });

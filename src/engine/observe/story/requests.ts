@@ -3,6 +3,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { says } from '../../../model/says.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
 import type {
@@ -15,7 +16,6 @@ import type {
   UsersView,
 } from '../../../model/views/users.ts';
 import type { BeatFact, Counted, FailedCall } from '../../../words/beat-facts.ts';
-import { says } from '../../../words/says.ts';
 import { wantedBy } from '../../packets/target.ts';
 import { distinct } from './lists.ts';
 
@@ -75,7 +75,17 @@ function failedCallOf({ failure, calls }: Partial<FollowedRequest> = {}): Failed
 /** Whether a step tells of what has stopped a request: a node that cannot be reached, or the pods of a Service without a ready one. */
 function explains({ fact, objects }: Pick<Beat, 'fact' | 'objects'>, failure: Failure): boolean {
   if (failure.because === 'no-power' || failure.because === 'wire-cut')
-    return says(fact, 'nodes-silent', 'nodes-back', 'nodes-ready', 'node-unwell', 'node-tainted');
+    return says(
+      fact,
+      'node-closed',
+      'node-opened',
+      'nodes-joined',
+      'nodes-silent',
+      'nodes-back',
+      'nodes-ready',
+      'node-unwell',
+      'node-tainted',
+    );
   if (failure.because !== 'rejected' && failure.because !== 'no-backend') return false;
   const [namespace = '', name = ''] = failure.service?.split('/') ?? [];
   return objects.includes(keyOf('Service', namespace, name));

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import { says } from '../../../words/says.ts';
+import { says } from '../../../model/says.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/cloud-text.ts';
 import { useCloud } from '../../session/cloud.ts';

@@ -5,12 +5,12 @@ import type { DraftedStop } from '../../../lessons/format/calls.ts';
 import type { Stop } from '../../../lessons/format/lesson.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { says } from '../../../model/says.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/index.ts';
 import { listed } from '../../../words/lists.ts';
-import { says } from '../../../words/says.ts';
 import { paragraphOf } from '../../../words/writing.ts';
 
 type Steps = DraftedStop['steps'];

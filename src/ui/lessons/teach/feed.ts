@@ -13,7 +13,8 @@ function toldNow(session: Session): LeaderPosition['told'] {
   const { story: present, told } = session.story.getState();
   if (present === undefined || told === undefined) return undefined;
   const { beat, isShown, burstFrom } = told;
-  return { since: present.since, telling: present.telling, beat, isShown, burstFrom };
+  const leadsToAnswer = Boolean(answerStore(session).getState().readers);
+  return { leadsToAnswer, since: present.since, telling: present.telling, beat, isShown, burstFrom };
 }
 
 /** Tells what is new on this page's stage, beginning with all there is; what comes back ends that. */

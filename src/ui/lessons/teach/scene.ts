@@ -3,6 +3,7 @@ import type { Selection } from '../../../model/state/selection.ts';
 import type { Said } from '../../../scene/health/what-is-said.ts';
 import { terminalsStore } from '../../features/terminal/terminals.ts';
 import type { Camera } from '../../session/camera.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import type { Direction } from '../../session/direction.ts';
 import { isBelow } from '../../session/dock-state.ts';
 import type { Session } from '../../session/session.ts';
@@ -93,13 +94,14 @@ export function sceneNow(session: Session): TeachersScreen {
   const state = lessonStore(session).getState();
   const lead = state.isHeld ? undefined : sentenceOf(state)?.replaceAll('`', '');
   const stop = state.isHeld ? undefined : stopOf(state);
+  const isFree = state.isHeld || state.lesson === undefined;
   const { isBlank, spot } = wallStore(session).getState();
   const { selection, dock, address, choices } = session.view.getState();
   return {
     title: state.lesson?.title,
     isDetour: state.isHeld,
     direction: { ...session.direction.getState(), ...(lead !== undefined && { says: { lead } }) },
-    says: lead === undefined ? kindOf(saidLast(session).said) : undefined,
+    says: isFree && !diagnosisStore(session).getState().isSecret ? kindOf(saidLast(session).said) : undefined,
     selection,
     question: questionNow(session),
     bullets: stop?.bullets && !hasPicture(stop) ? { heading: stop.name, lines: stop.bullets } : undefined,

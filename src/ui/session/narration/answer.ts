@@ -6,6 +6,8 @@ import { perSession } from '../per-session.ts';
 import type { Session } from '../session.ts';
 
 interface AnswerState {
+  /** How many parts of the page want answers. */
+  readonly readers?: number;
   /** As the engine has sent it. */
   readonly standing?: StandingAnswer;
   /** The same in words. */
@@ -14,15 +16,24 @@ interface AnswerState {
   readonly isSaid?: boolean;
 }
 
-export const answerStore = perSession(() => createImmerStore<AnswerState>({}));
-
-const readersOf = perSession(() => ({ count: 0 }));
+export const answerStore = perSession(
+  () => createImmerStore<AnswerState>({}),
+  (session) =>
+    session.source.subscribe((event) => {
+      if (event.type !== 'answered') return;
+      if (event.failure) console.error(`The answer to the last action failed: ${event.failure}`);
+      answerStore(session).setState({ standing: event });
+    }),
+);
 
 /** The engine answers actions for as long as anything on the page wants that. Returns the function that ends this. */
 export function wantAnswers(session: Session): () => void {
-  const readers = readersOf(session);
-  if (readers.count++ === 0) session.source.answers?.(true);
-  return () => {
-    if (--readers.count === 0) session.source.answers?.(false);
+  const count = (more: number): void => {
+    const store = answerStore(session);
+    const readers = (store.getState().readers ?? 0) + more;
+    store.setState({ readers });
+    session.source.answers?.(readers > 0);
   };
+  count(1);
+  return () => count(-1);
 }
