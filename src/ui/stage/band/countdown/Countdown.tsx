@@ -18,7 +18,7 @@ export function Countdown({ wait: { beat, followsResult } }: { readonly wait: Lo
   const isEnding = usePlayback(({ countdown }) => countdown?.isEnding === true);
   const isUnwanted = usePlayback(({ playing, countdown }) => playing && countdown?.isUnwanted === true);
   const isSkipping = useSkipping(isUnwanted && !isEnding && !followsResult) || (isEnding && seconds > 1);
-  const setting = followsResult ? beat.wait?.settings[0]?.name : undefined;
+  const caption = followsResult ? (beat.wait?.settings[0]?.name ?? STORY_TEXT.ofRetries) : STORY_TEXT.toWait;
   return (
     <p
       className={styles.countdown}
@@ -28,7 +28,7 @@ export function Countdown({ wait: { beat, followsResult } }: { readonly wait: Lo
       data-countdown=""
     >
       <b>{minuteText(seconds * 1000).replace(/^0/, '')}</b>{' '}
-      <span>{isSkipping ? STORY_TEXT.skipping : (setting ?? STORY_TEXT.toWait)}</span>
+      <span>{isSkipping ? STORY_TEXT.skipping : caption}</span>
     </p>
   );
 }
