@@ -66,7 +66,14 @@ const OF_SHORT_LECTURE: Suggestions = {
   ],
   'API server: one door': [{ type: /Forbidden/ }, [10, 'all'], pods(3, 'Running')],
   'Without the API server': [plug(WORKER2), [60, 'some'], [360], [60, 'some'], wrong(DEAD_NODE, onPlane('apiserver'))],
-  'etcd: the memory': [toggle('apiserver'), toggle('apiserver'), { type: / 3\/3 .*$/ }, wrong('etcd@kind-etcd2')],
+  'etcd: the memory': [
+    toggle('apiserver'),
+    toggle('apiserver'),
+    { type: / 3\/3 .*$/ },
+    // The components that have lost their Leases meanwhile come back by themselves.
+    [120, 'all'],
+    wrong('etcd@kind-etcd2'),
+  ],
   'Without a majority': [
     toggle('etcd@kind-etcd'),
     [90, 'all'],
