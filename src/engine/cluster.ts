@@ -55,6 +55,7 @@ export { changingCommandsIn, isInContainerAt, isWatchedAt, lastTypedWriteAt, ran
 export { failedCommands } from './observe/refused-objects.ts';
 export { type Foresight, Lookahead } from './observe/story/lookahead.ts';
 export { watchForHappening } from './observe/story/next-happening.ts';
+export { shownWith } from './observe/story/shown.ts';
 export { admitsUnknown } from './os/cri/image-description.ts';
 export { type FileUse, whileNotingFiles } from './programs/laptop/file-uses.ts';
 export { OptionsError } from './setup/options.ts';

@@ -5,7 +5,6 @@ import type { Pod } from '../model/api/generated/types.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { architectureRoom, type FigureLayout, sizeOf } from '../model/figures/size.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
-import { mainMessages } from '../model/protocol/main-messages.ts';
 import { IDEAS, isLessonMap, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
 import { podsOf } from '../runs/steps/counting.ts';
 import type { Watch } from '../runs/steps/watch.ts';
@@ -17,7 +16,8 @@ import type { FigureScene } from '../scene/figure/index.ts';
 import { pictureScene } from '../scene/figure/picture.ts';
 import type { Plan } from '../scene/figure/plan.ts';
 import type { Chain, Focus } from '../scene/kit/focus.ts';
-import { overlaps, pathOf, point, pointAt, type Rect, rect } from '../scene/kit/geometry.ts';
+import { overlaps, point, pointAt, type Rect, rect } from '../scene/kit/geometry.ts';
+import { firstOnWire, hopAt, labelOf } from '../scene/kit/hops.ts';
 import { messageMarks, pathsIn } from '../scene/kit/motion.ts';
 import type { Box, Scene } from '../scene/kit/scene.ts';
 import { type Rewording, reworded, rewordingOf, withWords } from '../scene/kit/sheet/own-words.ts';
@@ -69,6 +69,7 @@ interface Exposure extends Framing {
   /** The names of what is highlighted. */
   readonly look: readonly string[];
   readonly moment?: StoryMoment;
+  readonly heldBack?: Focus['heldBack'];
   readonly chain?: Chain;
   readonly received: FigureSight['received'];
 }
@@ -122,9 +123,9 @@ export class Camera {
 
   draw(exposure: Exposure): FigureScene {
     const { view = '', names = [] } = parseViewAddress(this.#figure.view ?? '') ?? {};
-    const { look, moment, chain } = exposure;
+    const { look, moment, heldBack, chain } = exposure;
     const { queries: _, ...scene } = withWords(this.#rewording, () => {
-      const own = this.#scene(view, names, exposure, { ...this.#focus, step: moment?.step, chain });
+      const own = this.#scene(view, names, exposure, { ...this.#focus, step: moment?.step, heldBack, chain });
       const { situation: said, boxes } = own;
       const situation = said && { ...said, lead: reworded(said.lead), rest: reworded(said.rest) };
       return { ...own, boxes: view === 'idea/NAME' ? boxes : this.#kept(boxes), ...(situation && { situation }) };
@@ -299,10 +300,10 @@ export class Camera {
 
 /** The message that sets out at this moment, as a box that travels along its wire. */
 function flightIn(scene: Scene, { step, at }: StoryMoment): Box[] {
-  const message = mainMessages(step).findLast(({ sentAt }) => sentAt <= at);
-  const points = message && pathsIn(scene)(message.from, message.to)?.points;
-  if (!message || !points?.length) return [];
-  const path = pathOf(points);
+  const hop = hopAt(step.hops, at);
+  const pathBetween = pathsIn(scene);
+  const { message, path } = (hop && firstOnWire(hop, pathBetween)) ?? {};
+  if (!hop || !message || !path) return [];
   const texts = scene.boxes.flatMap(({ x, y, marks }) =>
     marks.flatMap((one) => (one.type === 'text' ? rect(x + one.x, y + one.y - one.size / 2, one.width, one.size) : [])),
   );
@@ -312,8 +313,19 @@ function flightIn(scene: Scene, { step, at }: StoryMoment): Box[] {
   };
   // It stops just short of its receiver where it would cover a word.
   const area = [0, 5, 10].map(shortOfEnd).find((one) => !texts.some((text) => overlaps(one, text))) ?? shortOfEnd(0);
-  const arrival = { place: '', via: points.slice(0, -1) };
+  const arrival = { place: '', via: path.points.slice(0, -1) };
+  const label = labelOf(hop, scene, pathBetween)?.(0.5);
   return [
     { id: `message/${message.id}`, layer: 'control', ...area, marks: messageMarks(message, point(10, 10), 1), arrival },
+    ...(label
+      ? [
+          {
+            id: `message/${message.id}/label`,
+            layer: 'control' as const,
+            ...label.area,
+            marks: label.item.draw(0, label.area.height / 2),
+          },
+        ]
+      : []),
   ];
 }

@@ -289,6 +289,7 @@ export class Recorder {
       ...this.#recording,
       look: this.#look,
       moment: this.#moment,
+      heldBack: this.story?.heldBackAt(cluster.now),
       chain,
       received: this.#requests.received,
     };

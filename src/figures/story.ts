@@ -2,7 +2,6 @@
 import { Lookahead, type SimulatedCluster } from '../engine/cluster.ts';
 import { isStepOfStop } from '../lessons/walk/visits.ts';
 import { componentOf } from '../model/machines/address.ts';
-import { mainMessages } from '../model/protocol/main-messages.ts';
 import type { Beat } from '../model/protocol/story.ts';
 import { PATIENCE_MS } from '../runs/steps/performer.ts';
 import { linksOf } from '../scene/kit/chain.ts';
@@ -27,6 +26,7 @@ export class Story {
   readonly #hidden: readonly string[];
   #moments: StoryMoment[] = [];
   #steps: readonly Beat[] = [];
+  #all: readonly Beat[] = [];
 
   /** With `told`, it has only the steps of these components. It has none in which a `hidden` one acts. */
   constructor(told?: readonly string[], hidden: readonly string[] = []) {
@@ -43,15 +43,20 @@ export class Story {
   foresee(cluster: SimulatedCluster, withinMs = PATIENCE_MS): void {
     const look = new Lookahead(cluster.fork(), 'gist', cluster.now + withinMs);
     while (!look.goOn(() => false));
+    this.#all = look.beats;
     this.#steps = look.beats
       .filter((step) => !step.isOfRequests && (!this.#told || isStepOfStop(step, Infinity, this.#told)))
       .filter(({ actors }) => !actors.some((actor) => this.#hidden.includes(componentOf(actor))));
     this.#moments = this.#steps.flatMap((step) => [
-      ...mainMessages(step).flatMap(({ sentAt }) =>
-        sentAt < step.to ? { at: Math.max(sentAt, step.from), step, isFlight: true } : [],
-      ),
+      // A film has a picture for each hop, so it leaves the answers out.
+      ...(step.hops ?? []).flatMap(({ from, isAnswer }) => (isAnswer ? [] : { at: from, step, isFlight: true })),
       { at: step.to, step, isFlight: false },
     ]);
+  }
+
+  /** Steps that the figure passes over take their turns too. */
+  heldBackAt(now: number): Beat['heldBack'] {
+    return this.#all.find(({ to }) => to >= now)?.heldBack ?? [];
   }
 
   isUnderWay(now: number): boolean {

@@ -67,8 +67,10 @@ export interface Whose {
 /** From a wish to a pod that answers, and back. */
 export interface PodFacts {
   'set-made': { app: string; set: string; copies: number };
+  /** One for each of several new Deployments. */
+  'sets-made': { sets: number };
   'set-scaled': { app: string; set: string; before: number; now: number };
-  /** `had`: pods of the same app that were there before; `placed`: how many of the new ones have a node already. */
+  /** `had`: pods of the same app that were there before; `placed`: how many of the new ones are created with a node. */
   /** `maker`: what their controller is called after. */
   'pods-made': {
     maker: string;
@@ -98,7 +100,8 @@ export interface PodFacts {
   };
   /** `ready` counts the endpoints of all these Services. */
   'endpoints-listed': { services: readonly string[]; ready: number };
-  'rules-written': { isEverywhere: boolean; service: string; ip?: string; ready: number };
+  /** On `nodes` of `allNodes`. `mode` is kube-proxy's, such as `iptables`. */
+  'rules-written': { mode: string; nodes: number; allNodes: number; service: string; ready: number };
 
   /** `left`: ready pods of the same app that stay. */
   'pods-leaving': {

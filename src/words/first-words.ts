@@ -25,8 +25,8 @@ const language = languageWith(PAGE_TRANSLATION, () => {
 /** The sentence of a fact, or two. */
 export const say = (fact: Fact): string => language.sentence(fact);
 
-/** What a message says, in a few words. */
-export const messageLabel = (fact: MessageFact): string => language.label(fact);
+/** What a message says, in a few words. The brief one travels with it, and has one or two. */
+export const messageLabel = (fact: MessageFact, length?: 'brief'): string => language.label(fact, length);
 
 /** The sentence of a beat. */
 export const beatText = (fact: BeatFact): BeatText => language.step(fact);

@@ -7,7 +7,7 @@ import { type MessagesOf, sayWith } from './values.ts';
 const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** What a message says in a handful of words, for the diagram: no sentence, and no name from the code. */
-export function labelsIn(translation: Translation, names: Names): (fact: MessageFact) => string {
+export function labelsIn(translation: Translation, names: Names): (fact: MessageFact, length?: 'brief') => string {
   const text = catalogue('cluster/labels', english, translation);
   const objectName = (what: Kept): string => ('key' in what ? lastPart(what.key) : text.object(what));
   const answer = ({ status }: { status: number }): string => text.answered({ status, isError: status >= 400 });
@@ -39,5 +39,35 @@ export function labelsIn(translation: Translation, names: Names): (fact: Message
     'cloud-asked': ({ action }) => text['cloud-asked'][action](),
   };
   const label = (fact: MessageFact): string => sayWith<MessageFacts, string>(messages, fact, names);
-  return label;
+
+  /** It names no object, and no reason for an error. */
+  function brief(fact: MessageFact): string {
+    const words = text.brief;
+    switch (fact.say) {
+      case 'request-passed-on':
+        return brief(fact.request);
+      case 'object-wanted':
+        if (fact.kind === 'Lease' && fact.verb !== 'read') return words.lease();
+        return words.request({ verb: fact.verb, kind: fact.kind, subresource: fact.subresource });
+      case 'binding-wanted':
+        return words.bind();
+      case 'change-told':
+      case 'committed':
+        return words
+          .event({ change: fact.change, kind: 'kind' in fact ? fact.kind : 'kind' in fact.what ? fact.what.kind : '' })
+          .trim();
+      case 'storing-wanted':
+        return words.store(fact);
+      case 'raft-said':
+        return fact.kind === 'vote' || fact.kind === 'append' ? words[fact.kind]() : label(fact);
+      case 'called':
+        return fact.call === 'pullImage' || fact.call === 'startContainer' ? words[fact.call]() : label(fact);
+      case 'etcd-refuses':
+        return answer({ status: 500 });
+      default:
+        return label(fact);
+    }
+  }
+
+  return (fact, length) => (length === 'brief' ? brief(fact) : label(fact));
 }

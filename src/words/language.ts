@@ -40,7 +40,7 @@ export interface Language {
   /** The sentence of a fact, or two. */
   readonly sentence: (fact: Fact) => string;
   /** What a message says, in a few words. */
-  readonly label: (fact: MessageFact) => string;
+  readonly label: (fact: MessageFact, length?: 'brief') => string;
   readonly step: (fact: BeatFact) => BeatText;
   readonly actorTitle: (actor: string) => string;
   readonly faults: Readonly<Record<FaultName, FaultWords>>;

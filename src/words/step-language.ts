@@ -34,9 +34,9 @@ export function languageWith(translation: Translation, factWords: () => FactWord
   const step = stepsIn(translation, names, { faults, sentence });
   return {
     sentence,
-    label(fact) {
+    label(fact, length) {
       label ??= factWords().labelsIn(translation, names);
-      return label(fact);
+      return label(fact, length);
     },
     step,
     actorTitle: names.title,

@@ -63,8 +63,7 @@ export function stepsIn(
     'owner-changed': (_, fact) => ({ ...components([fact.who]), ...nameList(fact) }),
     'change-undone': (_, fact) => ({ ...components([fact.who]), ...nameList(fact) }),
 
-    'pods-made': ({ placed, pods, maker }) => ({
-      waiting: pods - placed,
+    'pods-made': ({ maker }) => ({
       kind: maker === 'Replication' ? 'ReplicationController' : maker,
     }),
     'pods-placed': ({ nodes }) => nodeCount({ nodes: nodes.map(({ node }) => node) }),
@@ -85,7 +84,7 @@ export function stepsIn(
       why: sentence({ ...fact, say: 'call-broken' }),
       isPartial: fact.because === 'closed' && fact.pod !== undefined,
     }),
-    'rules-written': ({ ip, service }) => ({ address: ip ?? service }),
+    'rules-written': ({ nodes, allNodes }) => ({ isEverywhere: nodes >= allNodes }),
     'pods-leaving': serviceList,
     // What Kubernetes says in its own words would not fit beside the reason.
     'starts-delayed': ({ obstacle }) => ({ why: obstacle?.kind === undefined ? undefined : whyStuck(obstacle) }),

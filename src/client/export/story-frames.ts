@@ -1,6 +1,6 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
 
-import { isLessonMap, viewFor } from '../../model/view-addresses.ts';
+import { viewFor } from '../../model/view-addresses.ts';
 import type { Replay } from '../../replay/replay.ts';
 import type { Step } from '../../replay/steps.ts';
 import { progressOf, whatIsSaid } from '../../scene/health/what-is-said.ts';
@@ -8,6 +8,7 @@ import { Beads } from '../../scene/kit/beads.ts';
 import { captionFor } from '../../scene/kit/caption.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
+import { hopMarks, showsHops } from '../../scene/kit/hops.ts';
 import { beadMarks, flightMarks, pathsIn, withMarks } from '../../scene/kit/motion.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import { Motion } from '../../worker/playback/pace.ts';
@@ -55,15 +56,23 @@ export async function* storyFrames(
         await draw({ only: step.focus.only });
         yield { scene: glides.after(0), caption: captionNow(), ms: OPENING_MS, done: 0 };
       }
-      const motion = new Motion(beat, state.now, step.to, isLessonMap(step.view ?? view));
-      let pathBetween = pathsIn(await draw());
+      let scene = await draw();
+      let pathBetween = pathsIn(scene);
+      const isOneByOne = showsHops(scene);
+      const motion = new Motion(beat, state.now, step.to, isOneByOne);
       const before = done ?? 0;
       for (let [spentMs, drawnMs] = [0, 0]; state.now < motion.to; spentMs += frameMs, drawnMs += frameMs) {
         await replay.pass(motion.after(frameMs));
         beads.hear(state);
-        if (drawnMs >= REDRAW_MS) [pathBetween, drawnMs] = [pathsIn(await draw()), 0];
+        if (drawnMs >= REDRAW_MS) {
+          scene = await draw();
+          pathBetween = pathsIn(scene);
+          drawnMs = 0;
+        }
         const marks = [
-          ...flightMarks(beat.messages, pathBetween, state),
+          ...(isOneByOne
+            ? hopMarks(beat.hops, state.now, scene, pathBetween)
+            : flightMarks(beat.messages, pathBetween, state)),
           ...beads.at(state.now, motion.rate).flatMap(beadMarks),
         ];
         yield {

@@ -35,7 +35,7 @@ export const objectOf = onceForEach(
 );
 
 /** The same without `managedFields`, which are half of a pod. Only a Service keeps them, to tell who chose its nodePorts. */
-const briefObjectOf = onceForEach((kv: KeyValue): KubernetesObject => {
+export const briefObjectOf = onceForEach((kv: KeyValue): KubernetesObject => {
   const metadata: Record<string, unknown> = {};
   for (const name in kv.value.metadata)
     if (name !== 'managedFields' || kv.value.kind === 'Service')

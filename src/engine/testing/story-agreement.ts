@@ -1,6 +1,7 @@
 import type { Beat } from '../../model/protocol/story.ts';
 import type { BeatFacts } from '../../words/beat-facts.ts';
 import type { SimulatedCluster } from '../index.ts';
+import { shownWith } from '../observe/story/shown.ts';
 import { APPS, REQUESTS, WISHES } from './claims/apps.ts';
 import { CLOUD } from './claims/cloud.ts';
 import { CLUSTER } from './claims/cluster.ts';
@@ -36,8 +37,9 @@ export function disagreements(
   return moments.flatMap((beat) => {
     cluster.advanceTo(beat.to);
     const claimsOf = CHECKS[beat.fact.say];
-    return [...claimsOf(beat.fact as never, new Observer(cluster, beat)), ...look(beat)].flatMap(([said, found]) =>
-      said === found ? [] : `${JSON.stringify(beat.fact)} says ${said}, but the cluster has ${found}`,
+    return [...claimsOf(beat.fact as never, new Observer(shownWith(cluster, beat), beat)), ...look(beat)].flatMap(
+      ([said, found]) =>
+        said === found ? [] : `${JSON.stringify(beat.fact)} says ${said}, but the cluster has ${found}`,
     );
   });
 }

@@ -1,4 +1,5 @@
-import { Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
+import { Lookahead, type SimulatedCluster, shownWith } from '../../engine/cluster.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import { SetbackError, unlessStuck } from '../../model/steps/setback.ts';
 import { type Finding, filled, isWait, type Names } from '../../model/steps/steps.ts';
 import { objectsOf, podsOf } from '../../runs/steps/counting.ts';
@@ -105,8 +106,23 @@ export function play(host: StepHost, stopData: StopData): StopRun {
   const beat = look.beats.findLast(({ from, to }) => from < cluster.now && to < cluster.now + BEAT_ENDS_WITHIN_MS);
   const end = stop.until === undefined || (beat && beat === look.beats.at(-1)) ? look.endsAt : beat?.to;
   performer.pass(Math.max(0, (stop.endsAfterSeconds === undefined ? (end ?? 0) : latest) - cluster.now));
+  // What the stop has waited for may belong to a later step, and is not drawn before that one.
+  for (const [i, next] of stop.endsAfterSeconds === undefined ? look.beats.entries() : []) {
+    const shown = look.beats[i - 1];
+    if (shown !== undefined && next.to > cluster.now && isHeldBack(performer.watch, stop.until, shown))
+      performer.pass(next.to - cluster.now);
+  }
   const last = look.beats.findLast(({ to, messages }) => to <= cluster.now && messages.length > 0);
   return { ...stopRunOf(performer.watch, stop), lastStepAt: last?.to };
+}
+
+/** Whether the objects that a condition counts are there, but not yet in the picture of this step. */
+function isHeldBack(watch: Watch, until: Stop['until'], beat: Beat): boolean {
+  const cluster = shownWith(watch.cluster, beat);
+  if (cluster === watch.cluster || beat.to > cluster.now) return false;
+  const counted = [until ?? []].flat().filter((one) => (one.pods ?? one.objects ?? one.endpoints) !== undefined);
+  const shown: Watch = Object.assign(Object.create(watch), { cluster });
+  return watch.holds(counted) && !shown.holds(counted);
 }
 
 /** Plays a stop in a copy. */

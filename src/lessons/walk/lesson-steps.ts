@@ -1,12 +1,12 @@
 /** The steps of a lesson in a replay, with their captions. Videos, handouts and `kube-orrery render` draw them. */
 
 import { createStore } from 'zustand/vanilla';
-import type { Telling } from '../../model/protocol/story.ts';
+import type { Beat, Telling } from '../../model/protocol/story.ts';
 import type { PrintedLine } from '../../model/steps/printed-lines.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { type Files, filled } from '../../model/steps/steps.ts';
 import { isLessonMap } from '../../model/view-addresses.ts';
-import { beatStep, type Step } from '../../replay/steps.ts';
+import { beatStep, beginningsOf, type Step } from '../../replay/steps.ts';
 import { linksOf } from '../../scene/kit/chain.ts';
 import { LOOK_BEYOND_MS, type StopData } from '../format/calls.ts';
 import { clusterOf } from '../format/cluster.ts';
@@ -52,16 +52,18 @@ export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Tel
   await replay.create({ ...clusterOf(lesson), seed });
   const store = createStore<Visited>(() => ({ lesson, variables: variablesOf(lesson, seed), visits: [] }));
   const walk = new Walk(replay.stepper, store, () => replay.state.now);
+  let heldBack: Beat['heldBack'];
   for (const index of lesson.stops.keys()) {
     try {
       await walk.enter(index);
-      yield* stopSteps(replay, walk, lesson, index, stopDataOf(store.getState(), index), telling);
+      heldBack = yield* stopSteps(replay, walk, lesson, index, stopDataOf(store.getState(), index), telling, heldBack);
     } catch (error) {
       throw error instanceof SetbackError ? new StopError(index, error) : error;
     }
   }
 }
 
+/** A stop may end in the middle of a story. What is held back then is returned, and the next stop begins with it. */
 async function* stopSteps(
   replay: Replay,
   walk: Walk,
@@ -69,7 +71,9 @@ async function* stopSteps(
   index: number,
   stopData: StopData,
   telling: Telling | undefined,
-): AsyncGenerator<LessonStep> {
+  heldBefore: Beat['heldBack'],
+): AsyncGenerator<LessonStep, Beat['heldBack']> {
+  let heldBack = heldBefore;
   const stop = filled(stopData.stop, stopData.names);
   const view = viewOfStop(lesson, index, stopData.names);
   const only = shownAt(lesson, index);
@@ -91,7 +95,7 @@ async function* stopSteps(
       view,
       done,
       to: replay.state.now,
-      focus: { ...focus, points: stop.look },
+      focus: { ...focus, points: stop.look, heldBack },
       caption: { lines, note },
     };
   };
@@ -112,9 +116,12 @@ async function* stopSteps(
     await replay.load(run);
   } else if (isPlayed(stop)) {
     const { since, end, printed } = await walk.begin(index);
-    const asked = { since, telling: telling ?? 'gist', until: end + LOOK_BEYOND_MS };
-    const story = telling || isLessonMap(view) ? await replay.call('run', 'story', asked) : undefined;
-    const told = story?.beats.filter((beat) => isStepOfStop(beat, end, only)) ?? [];
+    // A stop without actions goes on with the story of the last one, as on the page.
+    const actedAt = stop.do ? since : beginningsOf(await replay.query({ ask: 'run', isQuick: true })).at(-1);
+    const asked = { since: actedAt ?? since, telling: telling ?? 'gist', until: end + LOOK_BEYOND_MS };
+    const story = telling || stop.until || isLessonMap(view) ? await replay.call('run', 'story', asked) : undefined;
+    const own = story?.beats.filter(({ to }) => stop.do !== undefined || to > since) ?? [];
+    const told = own.filter((beat) => isStepOfStop(beat, end, only));
     const beats = telling ? told : [];
     for (const [i, beat] of beats.entries()) {
       const step = beatStep(beat, note);
@@ -129,13 +136,15 @@ async function* stopSteps(
       };
     }
     await replay.pass(end);
+    heldBack = story?.beats.findLast(({ to }) => to <= end)?.heldBack;
     const last = reached();
-    const links = linksOf(told);
+    const links = telling || isLessonMap(view) ? linksOf(told) : [];
     yield { ...last, printed, focus: { ...last.focus, ...(links.length > 0 && { chain: { links } }) } };
   } else {
     await solve(replay, stopData);
     yield reached();
   }
+  return heldBack;
 }
 
 /** After a repair, the users' requests show within this time that it has worked. */

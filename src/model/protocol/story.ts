@@ -2,6 +2,7 @@ import type { BeatFact, Counted } from '../../words/beat-facts.ts';
 import type { Address } from '../machines/address.ts';
 import type { MessageView } from '../state/frame.ts';
 import type { WaitReason } from './wait.ts';
+import type { HeldBack } from './held-back.ts';
 
 /**
  * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every
@@ -35,6 +36,12 @@ export interface Beat {
   readonly objects: readonly string[];
   /** The messages that made it, in the order in which they were sent: only they are drawn and labelled. */
   readonly messages: readonly MessageView[];
+  /** The few messages that a picture shows one after the other. */
+  readonly hops?: readonly Hop[];
+  /** Virtual time at which the step's message is shown to arrive. Nothing that the step does is seen before. */
+  readonly arrivesAt?: number;
+  /** What has happened in the cluster during the step, but is not shown yet. */
+  readonly heldBack?: readonly HeldBack[];
   /** Time before it in which there was nothing to tell, when that is worth saying: "47 seconds later". */
   readonly laterMs?: number;
   /** The reason for that time, if it is known. */
@@ -43,6 +50,18 @@ export interface Beat {
   readonly meanwhile?: Counted;
   /** The step is about users' requests, and the control plane has no part in it. */
   readonly isOfRequests?: true;
+}
+
+/** Messages of one kind that are shown together, each on its wire, such as the reports of three kubelets. */
+export interface Hop {
+  readonly messages: readonly MessageView[];
+  /** How many such messages its only wire carries in the step, if there are several. */
+  readonly count?: number;
+  /** Virtual time at which they are shown to leave and to arrive, which is not when they did. */
+  readonly from: number;
+  readonly to: number;
+  /** It comes after the step's effect. */
+  readonly isAnswer?: true;
 }
 
 /** The processes that change something in a step. */

@@ -1,6 +1,7 @@
 /** Runs a view without a stage, until the engine has answered all that it asks. */
 
 import type { Query } from '../../model/channel/query.ts';
+import { asShown } from '../../model/state/as-shown.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { spendWork } from '../../model/work.ts';
 import type { Focus } from './focus.ts';
@@ -13,8 +14,12 @@ type Drawn = [view: View, state: ClusterState, focus: Focus, size: Size];
 function draw(...[view, state, focus, size]: Drawn): Scene {
   spendWork('scene');
   spendWork('drawn', state.keysOfKind('Pod').length + state.keysOfKind('Node').length);
-  return view(state, focus, size);
+  return drawShown(view, state, focus, size);
 }
+
+/** Every picture is drawn by this, so that none shows the effect of a step that is still to come. */
+export const drawShown = (...[view, state, focus, size]: Drawn): Scene =>
+  view(asShown(state, focus.heldBack ?? focus.step?.heldBack), focus, size);
 
 /** An engine in the same thread answers while the view draws, so once is enough. */
 export function answeredScene(answer: (query: Query) => unknown, ...[view, state, focus, size]: Drawn): Scene {

@@ -17,6 +17,8 @@ import { isFar, type Staging } from './staging.ts';
 export interface Focus {
   /** The step of the story that is being told. */
   readonly step?: Step;
+  /** What the story has not come to yet, if that differs from what `step` holds back. */
+  readonly heldBack?: Beat['heldBack'];
   /** All of its steps, for which the map opens its layers. */
   readonly story?: readonly Step[];
   /** The story has ended, and the map numbers its steps. */
@@ -119,7 +121,7 @@ export type Step = Pick<
   Beat,
   'actors' | 'followers' | 'parts' | 'controllers' | 'objects' | 'messages' | 'isOfRequests'
 > &
-  Partial<Pick<Beat, 'fact' | 'from' | 'to'>>;
+  Partial<Pick<Beat, 'fact' | 'from' | 'to' | 'arrivesAt' | 'heldBack'>>;
 
 /** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
 export function boxesFor(address: string): readonly string[] {

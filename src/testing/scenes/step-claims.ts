@@ -1,4 +1,6 @@
 /** What a step's words say, beside what the scene that is shown with it draws. */
+
+import { shownWith } from '../../engine/cluster.ts';
 import type { SimulatedCluster } from '../../engine/index.ts';
 import { wordsOf } from '../../engine/testing/stories.ts';
 import type { Claim } from '../../engine/testing/story-agreement.ts';
@@ -14,7 +16,7 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
   const { fact, objects } = beat;
   const objectAt = (key: string): Pod | undefined => {
     const { kind, namespace, name } = splitKey(key);
-    return cluster.get(kind, namespace || null, name) as Pod | undefined;
+    return shownWith(cluster, beat).get(kind, namespace || null, name) as Pod | undefined;
   };
   // On the map, one box may count several pods.
   const drawn = boxes
@@ -58,8 +60,7 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
       claim(`pods on ${node}`, pods, own.filter((pod) => nodeUnder(pod) === node).length);
   if (view !== 'machines') return claims;
   const withoutNode = own.filter((pod) => nodeUnder(pod) === undefined).length;
-  const waiting = /(\w+) still waits? for a node/.exec(words)?.[1];
-  if (waiting !== undefined) claim('waiting pods', Number(waiting) || 1, withoutNode);
+  if (fact.say === 'pods-made') claim('waiting pods', fact.pods - fact.placed, withoutNode);
   if (fact.say === 'pods-unplaced') claim('waiting pods', fact.pods, withoutNode);
   return claims;
 }

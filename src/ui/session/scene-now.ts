@@ -5,6 +5,7 @@ import type { Scene } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { seenHues } from './seen-hues.ts';
 import type { Session } from './session.ts';
+import { heldBackIn } from './story-state.ts';
 
 /** The open view as it is drawn now in a room of that size. */
 export async function sceneNow(session: Session, size: Size): Promise<Scene> {
@@ -13,6 +14,7 @@ export async function sceneNow(session: Session, size: Size): Promise<Scene> {
   const focus = {
     hasControls: false,
     step: story.getState().beat,
+    heldBack: heldBackIn(story.getState()),
     only: direction.getState().only,
     choices,
     staging,

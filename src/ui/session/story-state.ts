@@ -30,3 +30,11 @@ export interface StoryState {
 }
 
 export const NO_STORY: StoryState = { story: undefined, told: undefined, beat: undefined, list: [], standsMs: 0 };
+
+const NOTHING: Beat['heldBack'] = [];
+
+/** What the picture leaves out, also while a lesson's own words stand for the step. After the last step, that is nothing. */
+export function heldBackIn({ story, told, beat }: StoryState): Beat['heldBack'] {
+  const isOver = told?.isShown && story?.isWhole && beat === story.beats.at(-1);
+  return (!isOver && beat?.heldBack) || NOTHING;
+}

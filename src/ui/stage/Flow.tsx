@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { isInside } from '../../model/view-addresses.ts';
 import { TEXT } from '../../scene/kit/diagram-text.ts';
 import { rect, type Size } from '../../scene/kit/geometry.ts';
+import { showsHops } from '../../scene/kit/hops.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
 import { BeadLayer } from '../session/BeadLayer.tsx';
@@ -93,7 +94,7 @@ function Canvas({ size, isEmbedded, scrollsWithPage, perform, renderOver, beside
   );
   useSituation(scene);
   // On the map, a step moves one message at a time.
-  const isOneByOne = scene.table !== undefined || scene.live?.speed === 'story';
+  const isOneByOne = showsHops(scene);
   useEffect(() => {
     session.source.oneByOne?.(isOneByOne);
     return () => session.source.oneByOne?.(false);

@@ -11,6 +11,7 @@ import { chainStore } from '../session/narration/chain.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { seenHues } from '../session/seen-hues.ts';
 import { useView } from '../session/selectors.ts';
+import { heldBackIn } from '../session/story-state.ts';
 import { useSentence } from './use-sentence.ts';
 
 export const showsPod = (address: string): boolean => address.startsWith('idea/pod');
@@ -78,8 +79,12 @@ export function useStoryForLayers(): Focus['story'] {
   return useStore(useSession().story, ({ staged }) => (keepsLayers ? undefined : staged));
 }
 
-export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'chain' | 'cause' | 'cutOff'> {
+export function useStoryFocus(): Pick<
+  Focus,
+  'step' | 'heldBack' | 'numbered' | 'story' | 'chain' | 'cause' | 'cutOff'
+> {
   const sentence = useSentence();
+  const heldBack = useStore(useSession().story, heldBackIn);
   const story = useStoryForLayers();
   const chain = useStore(chainStore(useSession()), (state) => state.chain);
   // Each diagnosis has new arrays, and only a different cause is worth drawing the map again.
@@ -88,12 +93,13 @@ export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'ch
   return useMemo(
     () => ({
       step: sentence?.beat,
+      heldBack,
       numbered: sentence?.numbered,
       story,
       chain,
       cause: cause.split(' ').filter(Boolean),
       cutOff: cutOff.split(' ').filter(Boolean),
     }),
-    [sentence, story, chain, cause, cutOff],
+    [sentence, heldBack, story, chain, cause, cutOff],
   );
 }

@@ -7,6 +7,7 @@
 import { use, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Position } from '../../replay/mirror/mirror.ts';
+import { drawShown } from '../../scene/kit/answered.ts';
 import { Apps } from '../../scene/kit/apps.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
@@ -61,8 +62,9 @@ export function useScene({ room: size }: Room, hasControls: boolean): Drawn {
       room: { hasPanel },
     });
     const memory = { ...readerFocus.memory, ...rowOrderOf(session), hues: seenHues(session) };
-    const scene = view(
-      narrow?.(mirror) ?? mirror,
+    const scene = drawShown(
+      narrow ? (state, ...rest) => view(narrow(state), ...rest) : view,
+      mirror,
       { ...readerFocus, ...focus, staging, memory, answers: answers.current },
       size,
     );

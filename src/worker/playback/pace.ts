@@ -1,4 +1,3 @@
-import { mainMessages } from '../../model/protocol/main-messages.ts';
 import type { Beat } from '../../model/protocol/story.ts';
 
 /** Real time in which a flight that is told can be followed. */
@@ -7,8 +6,12 @@ const FLIGHT_MS = 400;
 const MOTION_MS = [900, 2_600] as const;
 /** Real time of a wait in which nothing is told: a short one, and one of a second or more. */
 const WAIT_MS = [150, 700] as const;
-/** Real time for a message that travels alone. */
-const HOP_MS = 750;
+/** Real time in which a step's actor lights up, in which a message travels alone, and in which its answer comes back. */
+const LIGHTS_UP_MS = 250;
+const HOP_MS = 800;
+const ANSWER_MS = 550;
+/** Real time in which the effect of a message is seen before its answer leaves. */
+const EFFECT_MS = 250;
 /** Requests are seen as fast as they come, for so long at most. */
 const REQUESTS_MS = 4_000;
 /** A wait longer than this is shortened. */
@@ -113,21 +116,23 @@ function stretchesOf({ messages, isOfRequests }: Beat, now: number, to: number):
   return stretches.map((stretch) => (stretch.isWait ? stretch : { ...stretch, realMs: stretch.realMs * scale }));
 }
 
-/** A message lasts until the next one is sent, but the time after its arrival is a wait. */
-function oneByOne(beat: Beat, now: number, to: number): readonly Stretch[] {
+/** The actor lights up, each hop travels alone, and the effect is seen before the answer comes back. */
+function oneByOne({ hops = [] }: Beat, now: number, to: number): readonly Stretch[] {
   const stretches: Stretch[] = [];
   let at = now;
-  const add = (until: number, isWait: boolean): void => {
+  const add = (until: number, realMs: number, isWait: boolean): void => {
     const end = Math.min(Math.max(at, until), to);
-    if (end > at || !isWait) stretches.push({ from: at, to: end, realMs: isWait ? waitOf(end - at) : HOP_MS, isWait });
+    stretches.push({ from: at, to: end, realMs, isWait });
     at = end;
   };
-  for (const { sentAt, dueAt } of mainMessages(beat)) {
-    add(sentAt, true);
-    // It stops just short of its arrival, at which the next message may be sent.
-    add(dueAt - (dueAt - sentAt) / 8, false);
+  for (const [i, hop] of hops.entries()) {
+    const pauseMs = hop.isAnswer ? EFFECT_MS : i === 0 ? LIGHTS_UP_MS : 0;
+    if (hop.to <= now) continue;
+    if (hop.from > at) add(hop.from, Math.max(pauseMs, waitOf(hop.from - at)), true);
+    else if (pauseMs > 0) add(at, pauseMs, false);
+    add(hop.to, hop.isAnswer ? ANSWER_MS : HOP_MS, false);
   }
-  add(to, true);
+  if (to > at) add(to, waitOf(to - at), true);
   return stretches;
 }
 

@@ -43,6 +43,8 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- from the desired state to a pod that answers ---
   sets: ({ list }, scene) => {
+    const made = of(list, 'set-made');
+    if (appsOf(made, scene).length > 1) return { say: 'sets-made', sets: made.length };
     const { before, object } = list.at(-1) as Happening;
     const app = appOf(list.slice(-1), scene).name;
     const set = object?.metadata.name ?? '';
@@ -121,9 +123,14 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     if (last.key === undefined) return { say: 'rules-renewed', nodes: distinct(list, ({ host }) => host) };
     let nodes = 0;
     for (const sharers of new Map(list.map(({ host, sharers = 0 }) => [host, sharers])).values()) nodes += 1 + sharers;
-    const isEverywhere = nodes >= scene.nodes;
-    const ip = addressOf(last.object as Service | undefined);
-    return { say: 'rules-written', isEverywhere, service: nameIn(last), ip, ready: last.ready ?? 0 };
+    return {
+      say: 'rules-written',
+      mode: scene.proxyModeOn(last.host ?? ''),
+      nodes,
+      allNodes: scene.nodes,
+      service: nameIn(last),
+      ready: last.ready ?? 0,
+    };
   },
 
   // --- pods that end ---

@@ -29,6 +29,11 @@ interface Open<Topic> extends Group<Topic> {
 export class Grouper<Topic> {
   private open: Open<Topic>[] = [];
 
+  /** The groups that have not been taken out yet. */
+  get incomplete(): readonly Group<Topic>[] {
+    return this.open;
+  }
+
   /** Whether something of that topic has just happened. */
   isOpen(topic: Topic): boolean {
     return this.open.some((group) => group.topic === topic);

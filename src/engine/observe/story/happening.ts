@@ -3,6 +3,9 @@ import type { Observation, What } from '../narrate/observation.ts';
 
 export type { What };
 
+/** The API server's answers, in which `actor` is the one who is refused. */
+export const REFUSALS: ReadonlySet<What> = new Set(['refused', 'eviction-refused']);
+
 /** An observation that belongs in a story. */
 export interface Happening extends Observation {
   readonly what: What;

@@ -195,8 +195,10 @@ export class Lookahead {
   }
 
   private tellComplete(now: number): void {
-    const groups = this.grouper.complete(now);
-    for (const group of this.outline?.arrange(groups) ?? groups) if (this.teller.tell(group)) this.hasNews();
+    const complete = this.grouper.complete(now);
+    const groups = this.outline?.arrange(complete) ?? complete;
+    for (const [i, group] of groups.entries())
+      if (this.teller.tell(group, [...groups.slice(i + 1), ...this.grouper.incomplete])) this.hasNews();
   }
 
   private hasNews(): void {

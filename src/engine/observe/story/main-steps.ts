@@ -6,7 +6,7 @@ import { isSameTemplate } from '../../components/controllers/deployment/revision
 import { componentOf } from '../../kernel/types.ts';
 import type { Grouper } from './group.ts';
 import type { Happening, What } from './happening.ts';
-import { isScaledBack } from './replicas.ts';
+import { isScaledBack, revisionOf } from './replicas.ts';
 import { isWorkload, type StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';
 
@@ -81,6 +81,7 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
       return 'made';
     case 'set-made':
     case 'set-scaled':
+      if (what === 'set-made' && isFirstSet(happening, scene)) return 'sets';
       return beginsRollout(happening) && !grouper.isOpen('sets') ? 'sets' : undefined;
     case 'object-ending':
     case 'object-gone':
@@ -131,6 +132,10 @@ function startsInVain({ what, key = '', host, object }: Happening, scene: StoryC
   return starting.length > 0 && starting.every(isDeleted);
 }
 
+/** Whether it is the first ReplicaSet of a Deployment that is new in this story. */
+const isFirstSet = ({ key = '', object }: Happening, scene: StoryContext): boolean =>
+  revisionOf(object) === 1 && scene.newDeployments.has(scene.appOf(key, object).key);
+
 /** Whether the Deployment controller answers a change of the pod template with it. */
 function beginsRollout({ answers }: Happening): boolean {
   const [was, is] = [answers?.before, answers?.object] as (Deployment | undefined)[];
@@ -156,6 +161,7 @@ function listTopic(happening: Happening, scene: StoryContext, grouper: Grouper<T
   // That a rule turns everybody away until then follows from a list with nobody on it.
   if (isNew && ready === 0 && wasReady === 0) return undefined;
   if (isNew && what === 'rules-written' && ready > 0) return 'rules';
+  if (isNew && ready > wasReady && scene.newDeployments.size > 0 && !scene.isOfAddress) return 'listed';
   const latest = grouper.latestOf(['listed', 'ready', ...FEWER]);
   const isMore = ready > wasReady;
   // The cluster's own pods have had no step.

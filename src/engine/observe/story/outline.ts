@@ -12,7 +12,7 @@ import type { Topic } from './topic.ts';
 type Say = BeatFact['say'];
 
 /** The most main steps of a Deployment with its Service that starts well, of anything larger, and of a lost worker. */
-const MOST_STEPS = { deployment: 9, app: 12, outage: 14 } as const;
+const MOST_STEPS = { deployment: 11, app: 14, outage: 14 } as const;
 /** More objects than these are applied in one step. */
 const FEW_OBJECTS = 3;
 /** The pods of a manifest's last workload have been created and scheduled so long after it. */
@@ -22,8 +22,13 @@ const LONGEST_APPLY_MS = 30_000;
 /** What happens so long after all is well is another matter, such as an autoscaler's. */
 const AFTERMATH_MS = 60_000;
 
+/** After a large manifest, each of these is one step for all of its workloads. */
+const TOLD_TOGETHER: readonly Topic[] = ['sets', 'made', 'placed'];
+
 const READINESS: ReadonlySet<Say> = new Set(['pods-ready', 'apps-ready', 'members-ready']);
 const STARTING: ReadonlySet<Say> = new Set([
+  'set-made',
+  'sets-made',
   'pods-made',
   'apps-pods-made',
   'pods-placed',
@@ -151,11 +156,11 @@ export class Outline {
     if (!isLarge) return groups;
     const all = (topic: Topic): Happening[] => groups.flatMap((group) => (group.topic === topic ? group.list : []));
     this.applied = new Set(writes);
-    const rest = this.withoutApplied(groups).filter(({ topic }) => topic !== 'made' && topic !== 'placed');
+    const rest = this.withoutApplied(groups).filter(({ topic }) => !TOLD_TOGETHER.includes(topic));
     const earlier = rest.filter(({ last }) => last < (writes[0] as Happening).at);
     const later = rest.filter((group) => !earlier.includes(group));
-    const placed = groupOf('placed', all('placed'));
-    return [...earlier, ...groupOf(APPLIED, writes), ...groupOf('made', all('made')), ...placed, ...later];
+    const together = TOLD_TOGETHER.flatMap((topic) => groupOf(topic, all(topic)));
+    return [...earlier, ...groupOf(APPLIED, writes), ...together, ...later];
   }
 
   private withoutApplied(groups: readonly Group<Topic>[]): readonly Group<Topic>[] {
@@ -244,7 +249,7 @@ export class Outline {
     const hasReadyPods = this.told.has('pods-ready') || this.told.has('apps-ready');
     if (say === 'pods-given-up' && this.told.has('evictions-begin')) return false;
     if (say === 'rules-written' && !hasReadyPods && !this.told.has('endpoints-listed')) return false;
-    if (say === 'endpoints-listed' && !plan.isOutage) return false;
+    if (say === 'endpoints-listed' && !plan.isOutage && !(hasReadyPods && plan.reserved.includes(say))) return false;
     if (say === 'apps-ready' && plan.reserved.includes('containers-started') && !this.told.has('containers-started'))
       return false;
     if (say === 'images-fetched' && (plan.isOutage || this.told.has('containers-started'))) return false;
@@ -280,6 +285,9 @@ export class Outline {
       apps.length > 1 ? 'apps-pods-made' : 'pods-made',
       'pods-placed',
     ];
+    const deployments = scene.newDeployments.size;
+    if (deployments > 0) reserved.push(deployments > 1 ? 'sets-made' : 'set-made');
+    if (deployments > 0 && has('Service') && !scene.isOfAddress) reserved.push('endpoints-listed');
     if (scene.isOfAddress) reserved.push('balancer-ordered', 'address-published');
     else reserved.push('containers-started');
     if (has('Service') && !isLarge) reserved.push(scene.isOfAddress ? 'address-wanted' : 'services-wanted');

@@ -33,10 +33,12 @@ export class PastObjects {
     this.versions.set(name, versions);
   }
 
-  at(time: number): readonly KubernetesObject[] {
+  /** Without an object's writes from the revision on that `hiddenFrom` gives. */
+  at(time: number, hiddenFrom: (name: string) => number | undefined): readonly KubernetesObject[] {
     const changed = new Map<string, KubernetesObject | undefined>();
     for (const [name, versions] of this.versions) {
-      const version = versions.findLast(({ at }) => at <= time);
+      const hidden = hiddenFrom(name) ?? Number.POSITIVE_INFINITY;
+      const version = versions.findLast(({ at, revision }) => at <= time && revision < hidden);
       if (version !== undefined) changed.set(name, version.object);
     }
     const unchanged = this.initial.filter((object) => !changed.has(nameOf(object)));

@@ -9,8 +9,8 @@ import { type App, keyOf, type StoryContext } from './scene.ts';
 /** The name of what controls a pod. */
 export const setOf = (pod: KubernetesObject | undefined): string | undefined => pod && controllerOf(pod)?.name;
 
-const revisionOf = ({ metadata }: KubernetesObject): number =>
-  Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+export const revisionOf = (set: KubernetesObject | undefined): number =>
+  Number(set?.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
 /** Names of a Deployment's ReplicaSets, the newest revision first. */
 export function replicaSetsOf(app: App, scene: StoryContext): readonly string[] {

@@ -26,6 +26,7 @@ import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
 import { keyOf as probeKeyOf } from '../../components/kubelet/probe-results.ts';
 import type { KubeletState } from '../../components/kubelet/state.ts';
+import type { MachineState } from '../../components/machine/state.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
@@ -34,6 +35,7 @@ import { keyOf } from '../message-types/type.ts';
 import { readyIn } from '../narrate/statuses.ts';
 import { refusedObjects } from '../refused-objects.ts';
 import { RunningCalls } from '../running-calls.ts';
+import { Effects, type HiddenWrites } from './effects.ts';
 import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
 
@@ -81,12 +83,15 @@ export class StoryContext {
   /** When an image was first asked for, by node and image. */
   private readonly askedAt = new Map<string, number>();
 
+  readonly effects: Effects;
   /** When a controller last changed an object, by its key. */
   readonly changedAt = new Map<string, number>();
   /** What a person has written in this story. */
   readonly written: Happening[] = [];
   /** Every change of a workload's replicas in this story, whoever made it. */
   readonly scalings: Scaling[] = [];
+  /** Deployments that a person has created in this story. */
+  readonly newDeployments = new Set<string>();
   /** Workloads that a person has written in this story. */
   private readonly applied = new Set<string>();
   /** What was wrong before the story began. */
@@ -101,6 +106,7 @@ export class StoryContext {
   /** The end of the step that is being told: pods and endpoints are counted as they are then. */
   private moment: {
     readonly at: number;
+    readonly hidden?: HiddenWrites;
     pods?: readonly Pod[];
     byApp?: Map<string, Pod[]>;
     surroundings?: PodSurroundings;
@@ -109,6 +115,7 @@ export class StoryContext {
   constructor(store: Store, kernel: Kernel, revision: number) {
     this.moment = { at: kernel.now };
     this.store = store;
+    this.effects = new Effects(kernel);
     this.beginAt(revision);
     this.kernel = kernel;
     this.began = kernel.now;
@@ -136,6 +143,7 @@ export class StoryContext {
     );
     this.firstRevision = revision + 1;
     this.committedAt = [];
+    this.effects.forgetWrites();
   }
 
   /** Whose pod that is: the Deployment behind its ReplicaSet, or whatever else made it; the pod itself if nobody did. */
@@ -161,16 +169,22 @@ export class StoryContext {
     for (const event of body.events) {
       const at = this.committedAt[event.kv.modRevision - this.firstRevision] ?? sentAt;
       this.past.get(event.kv.value?.kind ?? '')?.record(event, at);
+      this.effects.recordWrite(event, at);
     }
   }
 
-  /** From now on counts are those of that moment. */
-  showAt(at: number): void {
-    this.moment = { at };
+  /** From now on counts are those of that moment, as a picture without the `hidden` writes has them. */
+  showAt(at: number, hidden?: HiddenWrites): void {
+    this.moment = { at, hidden };
+  }
+
+  private shown(kind: string): readonly KubernetesObject[] {
+    const { at, hidden } = this.moment;
+    return this.past.get(kind)?.at(at, (name) => hidden?.get(`${kind}/${name}`)?.revision) ?? [];
   }
 
   get pods(): readonly Pod[] {
-    this.moment.pods ??= (this.past.get('Pod')?.at(this.moment.at) ?? []) as readonly Pod[];
+    this.moment.pods ??= this.shown('Pod') as readonly Pod[];
     return this.moment.pods;
   }
 
@@ -304,8 +318,7 @@ export class StoryContext {
 
   /** How many ready endpoints the Service of that key has. */
   readyBehind(service: string): number {
-    const slices = this.past.get('EndpointSlice')?.at(this.moment.at) ?? [];
-    return slices
+    return this.shown('EndpointSlice')
       .filter(({ metadata }) => `Service/${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}` === service)
       .reduce((sum, slice) => sum + readyIn(slice), 0);
   }
@@ -322,8 +335,10 @@ export class StoryContext {
   /** Takes note of what later sentences depend on. */
   note(happening: Happening): void {
     const { what, key = '', at, before, by, host, object, detail = '' } = happening;
+    this.effects.note(happening);
     if (what === 'desired-state-stored') this.written.push(happening);
     if (what === 'desired-state-stored' && isWorkload(key)) this.applied.add(key);
+    if (what === 'desired-state-stored' && object?.kind === 'Deployment' && !before) this.newDeployments.add(key);
     const [from, to] = [before, object].map((one) => (hasCopies(one) ? (one.spec?.replicas ?? 1) : undefined));
     if (from !== undefined && to !== undefined && from !== to) this.scalings.push({ key, at, from, to });
     const asked = `${host} ${detail}`;
@@ -348,6 +363,11 @@ export class StoryContext {
       spec?.nodeName === host &&
       (status?.containerStatuses ?? []).some(({ image, state }) => image === detail && state?.waiting !== undefined);
     return (this.askedAt.get(`${host} ${detail}`) ?? at) < at && (this.store.list('Pod') as Pod[]).some(isWaiting);
+  }
+
+  /** `iptables` or `nftables`. */
+  proxyModeOn(node: string): string {
+    return this.kernel.state<MachineState>(`machine@${node}`)?.packetFilter?.config.mode ?? 'iptables';
   }
 
   get hasApiServer(): boolean {

@@ -10,15 +10,15 @@ import { disagreements } from '../../testing/story-agreement.ts';
 import { Lookahead } from './lookahead.ts';
 
 const MOST: Readonly<Record<string, Partial<Record<Telling, number>>>> = {
-  apply: { gist: 9, parts: 30 },
-  'apply-for-users': { gist: 9 },
-  'many-replicas': { gist: 9 },
+  apply: { gist: 11, parts: 30 },
+  'apply-for-users': { gist: 11 },
+  'many-replicas': { gist: 11 },
   'image-typo': { gist: 9 },
   'missing-secret': { gist: 9 },
-  'whole-app': { gist: 12 },
+  'whole-app': { gist: 14 },
   'machine-gone': { gist: 14 },
   'node-death-with-whole-app': { gist: 14 },
-  'public-address': { gist: 9 },
+  'public-address': { gist: 10 },
   'node-death': { gist: 14 },
   'node-death-with-users': { gist: 14 },
 };

@@ -24,6 +24,7 @@ import { namedIn, objectsOf } from './subjects.ts';
 import { blockedDrain } from './threads/evictions.ts';
 import { isAftermath, type Topic } from './topic.ts';
 import { waitBefore } from './wait-reason.ts';
+import { hasMessage, reportOf, SHORTEST_STEP_MS, Turns } from './turns.ts';
 
 /** Time in which there was nothing to tell is worth a word from here on. */
 const LATER_MS = 10_000;
@@ -49,6 +50,7 @@ export class Teller {
   readonly beats: Beat[] = [];
   private readonly scene: StoryContext;
   private readonly flights: Flights;
+  private readonly turns: Turns;
   /** Up to when everything has been told. */
   private until: number;
   /** What was said and of what, with the action that it last followed from. */
@@ -81,6 +83,7 @@ export class Teller {
     this.isInFull = outline === undefined;
     this.scene = scene;
     this.flights = new Flights(kernel);
+    this.turns = new Turns(scene, kernel);
     this.until = kernel.now;
     this.started = new Map(unfinished.map((app) => [app.key, app]));
   }
@@ -90,9 +93,16 @@ export class Teller {
     return this.untold.reduce((latest, { last }) => Math.max(latest, last), 0);
   }
 
-  /** Whether it was news. */
-  tell(group: Group<Topic>): boolean {
-    this.scene.showAt(this.endOf([group]));
+  /** Whether it was news. `later` is what has happened too, and whose turn is still to come. */
+  tell(group: Group<Topic>, later: readonly Group<Topic>[]): boolean {
+    this.turns.begin(group, later);
+    const isNews = this.tellGroup(group);
+    this.turns.end();
+    return isNews;
+  }
+
+  private tellGroup(group: Group<Topic>): boolean {
+    this.turns.showAt(this.endOf([group]), [group]);
     const fact = factOf(group, this.scene);
     if (fact === undefined) return false;
     this.remember(fact, group);
@@ -160,7 +170,14 @@ export class Teller {
       objects: [...objects, ...this.scene.askedByUsers()],
       messages: [],
     };
-    this.beats.push({ fact, from, to: this.until, ...about, isOfRequests: true });
+    this.beats.push({
+      fact,
+      from,
+      to: this.until,
+      ...about,
+      ...this.turns.tell([], from, this.until),
+      isOfRequests: true,
+    });
   }
 
   /** Whether what happens once more is told together, at its end. */
@@ -177,6 +194,10 @@ export class Teller {
     const at = Math.min(now ?? this.until, this.until + LATER_MS);
     const sum = this.beats.length > 1 && this.hasRoom && !hasOutcome ? this.requests.sum(at) : undefined;
     if (sum !== undefined) this.addOfRequests(sum, at);
+    // What the last step has held back has not become a step after all.
+    const final = this.beats.pop();
+    const heldBack = final?.heldBack?.filter(({ until }) => until <= final.to);
+    if (final !== undefined) this.beats.push(heldBack ? { ...final, heldBack } : final);
   }
 
   private get hasRoom(): boolean {
@@ -271,7 +292,7 @@ export class Teller {
     const pods = count('made');
     const crashes = count('crashing');
     if (pods + crashes === 0 && !(isLast && count('ready') > 0)) return;
-    this.scene.showAt(this.endOf(groups));
+    this.turns.showAt(this.endOf(groups), groups);
     if (pods + crashes === 0) {
       // The last count that was told is not where the story ends.
       const list = groups.flatMap((group) => (group.topic === 'ready' ? group.list : []));
@@ -297,17 +318,17 @@ export class Teller {
 
   /** When a step that tells of these groups ends. */
   private endOf(groups: readonly Group<Topic>[]): number {
-    return groups.reduce((latest, { last, topic, list }) => {
-      const shownAt = typeof topic === 'string' ? undefined : topic.shownAt?.(list[0] as Happening, this.scene);
-      return Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0), shownAt ?? last);
-    }, this.until);
+    const ends = groups.map((group) =>
+      Math.max(group.last + (group.topic === 'leader' ? HEARS_MS : 0), reportOf(group, this.scene)?.at ?? 0),
+    );
+    return ends.reduce((latest, end) => Math.max(latest, end), this.until + (groups.some(hasMessage) ? SHORTEST_STEP_MS : 0));
   }
 
   private add(fact: BeatFact, groups: readonly Group<Topic>[], end = this.until): void {
     const happenings = groups.flatMap(({ list }) => list);
     const from = this.until;
     const to = Math.max(end, this.endOf(groups));
-    this.scene.showAt(to);
+    this.turns.showAt(to, groups);
     this.untold = this.untold.filter(({ last }) => last > to);
     const messages = this.flights.to(
       happenings.map(({ message }) => message),
@@ -330,6 +351,7 @@ export class Teller {
       objects,
       // What led to it long before is no part of what is seen.
       messages: messages.filter(({ dueAt }) => !isLater || dueAt > begins - LATER_MS).slice(0, MAX_MESSAGES),
+      ...this.turns.tell(groups, from, to),
       ...(isLater && { laterMs, meanwhile: this.requests.beside({ fact, objects, from, to }) }),
       ...(isLater && waitBefore(happenings, from, this.scene, this.kernel)),
     });
@@ -352,6 +374,7 @@ export class Teller {
       controllers: view.actor === undefined ? [] : [view.actor],
       objects: view.objects ?? [],
       messages: [view],
+      hops: [{ messages: [view], from: Math.max(from, sentAt), to: this.until }],
       ...(sentAt - from >= LATER_MS && { laterMs: sentAt - from }),
     });
   }

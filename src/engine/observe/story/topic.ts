@@ -54,13 +54,14 @@ const SLOW: ReadonlySet<What> = new Set([
   'pod-ready',
   'leader-chosen',
 ]);
+const OF_SERVICES: ReadonlySet<What> = new Set(['endpoints-listed', 'rules-written']);
 const GAP_MS = 400;
 /** Containers of one node start one after the other. */
 const CONTAINERS_GAP_MS = 800;
 
 /** Whether it only follows from what the topic's sentence says. */
 export const isAftermath = ({ what }: Happening, topic: Topic): boolean =>
-  topic === 'leaving' ? what !== 'pod-ending' : topic === 'crashed' && /^(endpoints-listed|rules-written)$/.test(what);
+  topic === 'leaving' ? what !== 'pod-ending' : topic === 'crashed' && OF_SERVICES.has(what);
 
 /** How long after the last of a group this still belongs to it. */
 export function gapMsOf({ what }: Happening, topic: Topic): number {

@@ -98,6 +98,7 @@ export const PODS: Checks<PodFacts> = {
   refused: ({ quota }, seen) => (quota === undefined ? [] : [seen.exists('ResourceQuota', quota)]),
   'rules-renewed': ({ nodes }, seen) => nodes.map((node) => [true, seen.process(`kube-proxy@${node}`)?.running]),
   'set-made': ({ set, copies }, seen) => [[copies, seen.named<Deployment>('ReplicaSet', set)?.spec.replicas]],
+  'sets-made': ({ sets }, seen) => [[sets, seen.about('ReplicaSet').length]],
   'set-scaled': ({ set, now }, seen) => [[now, seen.named<Deployment>('ReplicaSet', set)?.spec.replicas]],
   'copies-counted': ({ app, available, wanted }, seen) => {
     const { spec, status } = seen.workload(app) ?? {};

@@ -42,8 +42,6 @@ export interface Wanted {
   readonly nodes?: readonly string[];
   /** The pods of a row that are looked at. By default, all are. */
   podsOf?(row: Row): readonly Pod[];
-  /** Pods that are drawn as if the scheduler had not placed them yet. */
-  readonly unplaced?: readonly string[];
 }
 
 export interface Contents {

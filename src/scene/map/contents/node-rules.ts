@@ -118,11 +118,12 @@ export interface SpelledRule {
 /** A node's rule in at most so many lines. Those that are wrong or have just changed are among them. */
 export function spelledOut(
   sheet: Sheet,
-  { node, targets = [] }: NodeRule,
+  rule: NodeRule,
   service: Service,
   users: UsersView | undefined,
   most: number,
 ): SpelledRule {
+  const { node, targets = [] } = rule;
   const key = keyIn(service);
   const port = portAmongSeveral(service, users);
   const title = service.metadata.name + (port ? `:${port.port}` : '');
@@ -131,13 +132,17 @@ export function spelledOut(
   if (!trees) return { title, lines: [] };
   // A node that has not heard of a change may know the port by another name.
   const tree = trees.find(({ entries }) => !port || entries.some(({ address }) => address.endsWith(`:${port.port}`)));
-  if (tree === undefined) return { title, lines: [{ words: TEXT.rules.none, state: 'remark' }] };
+  // The engine answers with the rule as it is, even if a story still holds its last change back.
+  const { packetFilterAt = Infinity } = viewOf(sheet.state.component(`machine@${node}`), 'machine') ?? {};
+  const isAhead = (tree?.changedAt ?? -Infinity) > packetFilterAt;
+  if (tree === undefined || (isAhead && rule.targets === undefined))
+    return { title, lines: [{ words: TEXT.rules.none, state: 'remark' }] };
   const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
   const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
   const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
   const ipOf = ({ address }: { readonly address: string }): string => address.slice(0, address.lastIndexOf(':'));
-  const now = endpoints.map(ipOf);
-  const then = (tree.changedAt ?? -Infinity) > freshFrom(sheet) ? before.map(ipOf) : now;
+  const now = isAhead ? targets.map(({ ip }) => ip) : endpoints.map(ipOf);
+  const then = !isAhead && (tree.changedAt ?? -Infinity) > freshFrom(sheet) ? before.map(ipOf) : now;
   const stateOf = (ip: string): RuleLine['state'] => {
     if (!now.includes(ip)) return 'removed';
     const { state = 'right' } = targets.find((one) => one.ip === ip) ?? {};

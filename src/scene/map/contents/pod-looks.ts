@@ -53,7 +53,7 @@ export const isTarget = ({ metadata }: Pod): boolean => metadata.creationTimesta
 
 export function shownPods(
   sheet: Sheet,
-  { parts, unplaced = [] }: Wanted,
+  { parts }: Wanted,
   row: Row,
   { failures, waits }: { readonly failures: ReadonlyMap<string, string>; readonly waits: Waits },
 ): ShownPod[] {
@@ -70,7 +70,7 @@ export function shownPods(
   };
   return row.pods.map((pod) => {
     const key = keyIn(pod);
-    const node = unplaced.includes(key) ? undefined : pod.spec.nodeName || undefined;
+    const node = pod.spec.nodeName || undefined;
     const failure = failures.get(key);
     let tile = tileOnNode(sheet, pod);
     let look = lookOf(sheet, parts, pod, tile);

@@ -75,7 +75,6 @@ export const OF_THE_CLUSTER =
 
 export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
   const { state, focus, apps } = sheet;
-  const isOwnStory = sheet.choice('cards') === 'own';
   const addOns = parts.has('all-objects') ? apps.all.filter(({ object }) => isAddOn(object) || isGateway(object)) : [];
   const theirs = new Set(addOns.map(({ object }) => object.metadata.namespace).filter((name) => name !== 'default'));
   const isOfGateway = (key: string): boolean => state.object(key)?.metadata.ownerReferences?.[0]?.kind === 'Gateway';
@@ -91,12 +90,5 @@ export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
     !theirs.has(splitKey(key).namespace) &&
     !(parts.has('all-objects') && (isOfGateway(key) || addOns.some((app) => app.key === key)));
   const shows = (key: string): boolean => isListed(key) && !isSystemKey(key) && (isOwn(key) || isSubject(key));
-  // The scheduler places the first pod while the last is being created. A lesson shows that only in its next step.
-  const { fact, objects = [], to = 0 } = focus.step ?? {};
-  const isMaking = isOwnStory && fact?.say === 'pods-made' && state.now <= to;
-  return {
-    parts,
-    shows,
-    unplaced: isMaking ? objects.filter((key) => key.startsWith('Pod/')) : [],
-  };
+  return { parts, shows };
 }

@@ -1,7 +1,6 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
-import { mainMessages } from '../../../model/protocol/main-messages.ts';
 import { chainOn } from '../../../testing/map/claims.ts';
 import { pictureFlaws } from '../../../testing/pictures/flaws.ts';
 import { DESK, PHONE, Reader } from '../../../testing/pictures/reader.ts';
@@ -17,7 +16,7 @@ import { picture } from './picture.ts';
 /** The picture at the moment when each message of the story leaves, and at its end. */
 function* scenesOf(reader: Reader): Generator<Scene> {
   for (const step of reader.beats) {
-    for (const { sentAt } of mainMessages(step)) yield reader.goTo(step, sentAt).scene();
+    for (const { from } of step.hops ?? []) yield reader.goTo(step, from).scene();
     yield reader.goTo(step, step.to).scene();
   }
 }

@@ -4,6 +4,7 @@ import type { Point } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { onColoursChanged } from '../../kit/colours.ts';
 import { useSession } from '../../session/context.ts';
+import { answerStore } from '../../session/narration/answer.ts';
 import { preferences } from '../../session/preferences.ts';
 import { selectMessage } from '../../session/view.ts';
 import styles from './MotionLayer.module.css';
@@ -58,7 +59,9 @@ export function MotionLayer({ scene }: { readonly scene: Scene }): ReactNode {
         painter.hearFrame(performance.now());
         wake();
       }),
-      ...[flow, session.story, session.playback, session.view, preferences].map((store) => store.subscribe(wake)),
+      ...[flow, session.story, session.playback, session.view, answerStore(session), preferences].map((store) =>
+        store.subscribe(wake),
+      ),
       onColoursChanged(wake),
     ];
     show.current = (next) => {

@@ -2,11 +2,14 @@
 
 import { prefersReducedMotion } from '../../../client/client.ts';
 import type { MessageView } from '../../../model/cluster.ts';
-import { distanceTo, type Path, type Point, pointAt } from '../../../scene/kit/geometry.ts';
+import type { Hop } from '../../../model/protocol/story.ts';
+import { bottom, distanceTo, type Path, type Point, pointAt, right } from '../../../scene/kit/geometry.ts';
+import { hopAt, type Label, labelMarks, labelOf, shareOfHop, showsHops } from '../../../scene/kit/hops.ts';
 import { flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/kit/motion.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
 import { colour } from '../../kit/colours.ts';
+import { answerStore } from '../../session/narration/answer.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
@@ -25,6 +28,8 @@ const GRID = 64;
 const REACH = 10;
 /** A flight that takes less real time than this cannot be seen, so its wire glows instead. */
 const UNSEEN_MS = 150;
+/** Nobody can read a label that is there for less real time than this, as in a burst of steps. */
+const UNREAD_MS = 350;
 const GLOW_MS = 500;
 /** A glow fades in so many steps, so that busy wires need no new picture at each frame. */
 const GLOW_STEPS = 5;
@@ -41,6 +46,9 @@ export class Painter {
   readonly #canvas: MotionCanvas;
   readonly #glows = new Map<string, { readonly message: MessageView; readonly since: number }>();
   #pathBetween: (from: string, to: string) => Path | undefined = () => undefined;
+  #scene: Scene | undefined;
+  #label: { readonly hop: Hop; readonly at: ((share: number) => Label) | undefined } | undefined;
+  #font: string | undefined;
   #strokes: readonly Stroke[] = [];
   #lastHeard: MessageView | undefined;
   #isBlank = true;
@@ -52,6 +60,8 @@ export class Painter {
   }
 
   show(scene: Scene): void {
+    this.#scene = scene;
+    this.#label = undefined;
     this.#pathBetween = pathsIn(scene);
   }
 
@@ -85,19 +95,22 @@ export class Painter {
 
   #collect(wallMs: number): {
     readonly labelled: Stroke[];
+    readonly word: Label | undefined;
     readonly isBlank: boolean;
   } {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
     this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
     const labelled = this.#labelled();
-    return { labelled, isBlank: this.#strokes.length + labelled.length === 0 };
+    // The pointer asks for more than the word on the message says.
+    const word = labelled.length > 0 ? undefined : this.#word(now);
+    return { labelled, word, isBlank: this.#strokes.length + labelled.length === 0 };
   }
 
   /** Paints one frame. True when the next one will look different. */
   paint(screen: Screen, wallMs: number): boolean {
     const playback = this.#session.playback.getState();
-    const { labelled, isBlank } = this.#collect(wallMs);
+    const { labelled, word, isBlank } = this.#collect(wallMs);
     if (isBlank && this.#isBlank) return false;
     this.#isBlank = isBlank;
     const lines = this.#strokes.flatMap((stroke) =>
@@ -118,11 +131,14 @@ export class Painter {
     const points = [
       ...lines.flatMap((line) => line.points),
       ...dots.map(({ at }) => at),
+      ...(word ? [word.area, { x: right(word.area), y: bottom(word.area) }] : []),
       ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
     ];
-    this.#canvas.paint([lines, marks, labels], points, screen, (context) => {
+    this.#canvas.paint([lines, marks, labels, word?.area], points, screen, (context) => {
       for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
       drawMarks(context, marks);
+      this.#font ??= getComputedStyle(document.body).fontFamily;
+      if (word) drawMarks(context, labelMarks(word), this.#font);
       for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
     });
     return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length > 0);
@@ -148,15 +164,51 @@ export class Painter {
   #flying(now: number): Stroke[] {
     const { mirror, story } = this.#session;
     const { told, beat } = story.getState();
-    const own = prefersReducedMotion() ? [] : flyingAt(beat?.messages ?? [], now);
+    const own = prefersReducedMotion() || this.#showsHops ? [] : flyingAt(beat?.messages ?? [], now);
+    const hop = this.#hop;
+    const ofHop = hop?.messages.flatMap((message) =>
+      this.#stroke(message, prefersReducedMotion() ? {} : { share: shareOfHop(hop, now) }),
+    );
     const { showPeriodic } = preferences.getState();
     const others = mirror.inFlight.filter(
       (one) =>
         isEcho(one) || (told === undefined && !this.#isBlur && (showPeriodic || !one.periodic) && !this.#glowsFor(one)),
     );
-    return [...own, ...others].flatMap((message) =>
+    const timed = [...own, ...others].flatMap((message) =>
       this.#stroke(message, prefersReducedMotion() ? {} : { share: shareOf(message, now, mirror.faults) }),
     );
+    return [...(ofHop ?? []), ...timed];
+  }
+
+  get #showsHops(): boolean {
+    return this.#scene !== undefined && showsHops(this.#scene);
+  }
+
+  /** Without motion, what the step's actor has sent stays on its wire for as long as the step's sentence. */
+  get #hop(): Hop | undefined {
+    const { story, playback } = this.#session;
+    const { told, beat } = story.getState();
+    if (!this.#showsHops || beat === undefined) return undefined;
+    // The clock that runs on between frames could pass over a hop, which takes only a moment of virtual time.
+    if (!prefersReducedMotion()) return told?.isShown ? undefined : hopAt(beat.hops, playback.getState().frameNow);
+    const isLit = !answerStore(this.#session).getState().isSaid;
+    return beat.hops?.findLast(
+      ({ messages, isAnswer }) => isLit && !isAnswer && beat.actors.includes(messages[0]?.from ?? ''),
+    );
+  }
+
+  #word(now: number): Label | undefined {
+    const hop = this.#hop;
+    if (hop === undefined || this.#scene === undefined) return undefined;
+    const { rate } = this.#session.playback.getState();
+    const isStill = prefersReducedMotion();
+    if (
+      !isStill &&
+      (hop.to - hop.from < UNREAD_MS * rate || this.#session.story.getState().told?.burstFrom !== undefined)
+    )
+      return undefined;
+    if (this.#label?.hop !== hop) this.#label = { hop, at: labelOf(hop, this.#scene, this.#pathBetween) };
+    return this.#label.at?.(isStill ? 0.5 : shareOfHop(hop, now));
   }
 
   #glowing(wallMs: number): Stroke[] {

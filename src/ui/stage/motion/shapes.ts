@@ -4,11 +4,9 @@ import type { Point } from '../../../scene/kit/geometry.ts';
 import type { Mark } from '../../../scene/kit/scene.ts';
 import { colour } from '../../kit/colours.ts';
 
-/** Messages and requests have no text. */
-const PALETTE = { colour, font: '', mono: '' };
-
-export const drawMarks = (context: CanvasRenderingContext2D, marks: readonly Mark[]): void =>
-  paintShapes(context, marks.flatMap(markShapes), PALETTE);
+/** Only marks with text need the `font`. */
+export const drawMarks = (context: CanvasRenderingContext2D, marks: readonly Mark[], font = ''): void =>
+  paintShapes(context, marks.flatMap(markShapes), { colour, font, mono: '' });
 
 /** Lights up a wire. */
 export function drawLine(

@@ -35,10 +35,11 @@ export const AUTOSCALERS: readonly Thread[] = [
       };
     },
     // An autoscaler scales first, and then writes its figures into its status.
-    shownAt({ object, at }, scene) {
+    reportOf({ object, at }, scene) {
       const scaler = scalerOf(object as Deployment, scene);
-      const reportedAt = scaler && scene.changedAt.get(keyOf(scaler));
-      return reportedAt !== undefined && reportedAt < at + FOLLOWS_MS ? reportedAt : undefined;
+      const key = scaler ? keyOf(scaler) : '';
+      const reportedAt = scene.changedAt.get(key);
+      return reportedAt !== undefined && reportedAt < at + FOLLOWS_MS ? { key, at: reportedAt } : undefined;
     },
     gapMs: 0,
   },

@@ -3,11 +3,19 @@ import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { type CloudResponse, SHUTDOWN, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
 import { wantsBalancer } from '../../../components/controllers/cloud/balancer-spec.ts';
 import { hasType } from '../../../kernel/types.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening, What } from '../happening.ts';
 import { isSystem, type StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
 const NO_NETWORK = 'node.kubernetes.io/network-unavailable';
+
+const OF_NODES: ReadonlySet<What> = new Set([
+  'node-joined',
+  'node-silent',
+  'node-ready',
+  'node-unready',
+  'node-tainted',
+]);
 
 const nameIn = ({ key = '' }: Happening): string => key.slice(key.lastIndexOf('/') + 1);
 const responseOf = ({ message }: Happening): Partial<CloudResponse> =>
@@ -26,7 +34,7 @@ function hasTaint(node: unknown, taint: string): boolean {
 const taints =
   (taint: string, has = true) =>
   ({ what, object, before }: Happening): boolean =>
-    what.startsWith('node-') && hasTaint(object, taint) === has && hasTaint(before, taint) !== has;
+    OF_NODES.has(what) && hasTaint(object, taint) === has && hasTaint(before, taint) !== has;
 
 /** The cloud is asked for that, or has done it. */
 const calls =

@@ -1,7 +1,7 @@
 import type { Event, PersistentVolumeClaim } from '../../../../model/api/generated/types.ts';
 import { requestOf } from '../../../api/volumes.ts';
 import type { Milestone } from '../../narrate/milestones.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening, What } from '../happening.ts';
 import type { StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 
@@ -84,11 +84,13 @@ const waiting: Thread = {
 const BOOKS = /^(PersistentVolume|PersistentVolumeClaim|VolumeAttachment|CustomResourceDefinition|APIService)\//;
 const PROVISIONER = /\/local-path-(storage|provisioner-)/;
 
+const PLAIN_WRITES: ReadonlySet<What> = new Set(['object-made', 'object-changed', 'object-ending', 'object-gone']);
+
 /** The writes between the milestones, and the life of kind's provisioner and its helper pods. */
 const quiet: Thread = {
   takes: ({ what, key = '', by }) =>
     PROVISIONER.test(key) ||
-    (BOOKS.test(key) && what.startsWith('object-')) ||
+    (BOOKS.test(key) && PLAIN_WRITES.has(what)) ||
     /^(local-path|storage)-provisioner@/.test(by),
   fact: () => undefined,
 };

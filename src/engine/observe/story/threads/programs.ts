@@ -1,11 +1,12 @@
 import { programAt } from '../../../../model/machines/address.ts';
 import { kept } from '../desired-state.ts';
+import { REFUSALS } from '../happening.ts';
 import type { Thread } from './thread.ts';
 
 /** What a real program on the user's computer writes, such as a controller. Its Events are only remarks. */
 export const PROGRAMS: Thread = {
   takes: ({ by, key, what }) =>
-    programAt(by) !== undefined && key !== undefined && !/^(Event|Lease)\//.test(key) && !what.endsWith('refused'),
+    programAt(by) !== undefined && key !== undefined && !/^(Event|Lease)\//.test(key) && !REFUSALS.has(what),
   fact(list) {
     const own = list.filter(({ by }) => by === list[0].by);
     const once = own.filter(({ key }, i) => own.findIndex((one) => one.key === key) === i);

@@ -8,8 +8,8 @@ export interface Thread {
   takes(happening: Happening, scene: StoryContext): boolean;
   /** What is said of all that it took at about the same time; undefined for nothing. The main steps say no fact twice. */
   fact(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined;
-  /** When the cluster shows what the sentence says, if that is a moment after what it took. */
-  shownAt?(first: Happening, scene: StoryContext): number | undefined;
+  /** The write that reports what the sentence says, if it comes a moment after what the thread took. */
+  reportOf?(first: Happening, scene: StoryContext): { readonly key: string; readonly at: number } | undefined;
   /** The longest gap between two happenings of the same beat; at most 1,100 ms. */
   readonly gapMs?: number;
   /** Told only when every part is. */

@@ -1,0 +1,157 @@
+import type { Effect, HeldBack, HeldRule } from '../../../model/protocol/held-back.ts';
+import type { EtcdEvent, KeyValue } from '../../components/etcd/messages.ts';
+import type { MachineState } from '../../components/machine/state.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { hostOf } from '../../kernel/types.ts';
+import { endpointsIn, restoreRules } from '../../os/network/packet-filter.ts';
+import { sharersOf } from '../../packets/shared-rules.ts';
+import { briefObjectOf, keyOf } from '../frames.ts';
+import type { Happening } from './happening.ts';
+
+interface Write {
+  readonly key: string;
+  readonly revision: number;
+  /** When etcd committed it. */
+  readonly at: number;
+  readonly before: KeyValue | undefined;
+}
+
+/** The first write to each object that a picture does not have yet, by the object's key. */
+export type HiddenWrites = ReadonlyMap<string, Write>;
+
+/** What the cluster has done during a story, and how much of that its steps have come to. */
+export class Effects {
+  private readonly kernel: Kernel;
+  /** In the order of their revisions. */
+  private writes: Write[] = [];
+  private readonly byHappening = new Map<string, Write>();
+  /** What happened on nodes. Most of it is never held back, so it is worked out on demand. */
+  private readonly onNodes = new WeakMap<Happening, () => Effect>();
+  /** By key: the newest revision that a step has told, and the newest that has had its turn, told or not. */
+  private readonly told = new Map<string, number>();
+  private readonly passed = new Map<string, number>();
+  private readonly startedPods = new Set<string>();
+  /** By node: the last two times at which its rules were written. */
+  private readonly rulesWritten = new Map<string, readonly [before: number, last: number]>();
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+    for (const node of kernel.machines.keys()) {
+      const at = kernel.state<MachineState>(`machine@${node}`)?.packetFilterAt ?? 0;
+      this.rulesWritten.set(node, [at, at]);
+    }
+  }
+
+  /** etcd has other data, and counts its revisions anew. */
+  forgetWrites(): void {
+    this.writes = [];
+    for (const map of [this.byHappening, this.told, this.passed]) map.clear();
+  }
+
+  /** Each API server hears of a write, so it may come more than once. */
+  recordWrite({ kv, prev, periodic }: EtcdEvent, at: number): void {
+    if (periodic || kv.value?.kind === undefined || kv.value.metadata?.name === undefined) return;
+    const write = { key: keyOf(kv.value), revision: kv.modRevision, at, before: prev ?? undefined };
+    if (this.byHappening.has(idOf(write))) return;
+    this.byHappening.set(idOf(write), write);
+    this.writes.push(write);
+  }
+
+  /** Call it as soon as it has happened. */
+  note(happening: Happening): void {
+    const { what, key = '', host: node = '', detail = '' } = happening;
+    const name = key.slice(key.indexOf('/') + 1);
+    if (what === 'image-asked') this.onNodes.set(happening, () => ({ of: 'pull', node, image: detail }));
+    if (what === 'rules-written') this.noteRules(happening, node, name);
+    if (what !== 'container-started' || this.startedPods.has(key)) return;
+    this.startedPods.add(key);
+    this.onNodes.set(happening, () => ({ of: 'start', node, pod: name }));
+  }
+
+  private noteRules(happening: Happening, node: string, service: string): void {
+    const { at, by } = happening;
+    const [before = 0, last = 0] = this.rulesWritten.get(node) ?? [];
+    const writtenAt = last === at ? before : last;
+    this.rulesWritten.set(node, [writtenAt, at]);
+    const { forDisplay, packetFilter } = this.kernel.state<MachineState>(`machine@${node}`) ?? {};
+    const rules = forDisplay?.get(`${at} ${service}`)?.rules;
+    if (rules === undefined || !packetFilter) return;
+    const full = { config: packetFilter.config, node: packetFilter.node };
+    const nodes = [node, ...sharersOf(this.kernel, by).map(hostOf)];
+    this.onNodes.set(happening, (): HeldRule => {
+      const filter = rules && restoreRules(null, { full, large: false, set: [[service, rules]], remove: [] });
+      return { of: 'rule', nodes, service, writtenAt, shown: (filter && endpointsIn(filter)[service]) ?? null };
+    });
+  }
+
+  /** When a picture of the cluster would first have it. */
+  timeOf(happening: Happening): number {
+    // A new leader of etcd announces itself the moment that it has won.
+    return this.writeOf(happening)?.at ?? (happening.what === 'etcd-led' ? happening.message.sentAt : happening.at);
+  }
+
+  /** These have had their turn in the story. A step that tells of a write shows all earlier ones to the same object too. */
+  pass(happenings: readonly Happening[], areTold: boolean): void {
+    for (const { key, revision } of happenings.flatMap((one) => this.writeOf(one) ?? []))
+      for (const newest of areTold ? [this.passed, this.told] : [this.passed])
+        newest.set(key, Math.max(revision, newest.get(key) ?? 0));
+  }
+
+  /** The writes to this object until that time have had their turn. */
+  passUpTo(key: string, at: number): void {
+    const write = this.writes.findLast((one) => one.key === key && one.at <= at);
+    if (write !== undefined) this.passed.set(key, Math.max(write.revision, this.passed.get(key) ?? 0));
+  }
+
+  /**
+   * The writes of what is still to be told, and all that no step tells from the first of those on, such as a status or an
+   * Event, because it may follow from them. `own` counts as told.
+   */
+  hiddenBefore(later: readonly Happening[], own: readonly Happening[] = []): HiddenWrites {
+    const ownWrites = new Map(
+      own.flatMap((one) => this.writeOf(one) ?? []).map(({ key, revision }) => [key, revision]),
+    );
+    const isAfter = (newest: ReadonlyMap<string, number>, { key, revision }: Write): boolean =>
+      revision > Math.max(newest.get(key) ?? 0, ownWrites.get(key) ?? 0);
+    const awaited = new Set(later.flatMap((one) => this.writeOf(one) ?? []).filter((one) => isAfter(this.told, one)));
+    const calls = later.filter((one) => this.onNodes.has(one));
+    const since = [...awaited, ...calls].reduce((first, { at }) => Math.min(first, at), Number.POSITIVE_INFINITY);
+    const hidden = new Map<string, Write>();
+    for (let i = this.writes.length - 1; (this.writes[i]?.at ?? Number.NEGATIVE_INFINITY) >= since; i--) {
+      const write = this.writes[i] as Write;
+      if (awaited.has(write) || isAfter(this.passed, write)) hidden.set(write.key, write);
+    }
+    return hidden;
+  }
+
+  /** What a picture leaves out before that time, as long as these have not been told. */
+  heldBack(later: readonly Happening[], until: number): HeldBack[] {
+    const writes = [...this.hiddenBefore(later).values()].map(
+      ({ key, at, before }): HeldBack => ({
+        of: 'write',
+        key,
+        shown: before === undefined ? null : briefObjectOf(before),
+        from: at,
+        until,
+      }),
+    );
+    // A kubelet begins with an image or a container some time before its call arrives.
+    const calls = later
+      .toSorted((a, b) => a.at - b.at)
+      .flatMap((one) => {
+        const from = one.what === 'rules-written' ? one.at : 0;
+        const effect = from < until ? this.onNodes.get(one)?.() : undefined;
+        return effect === undefined ? [] : { ...effect, from, until };
+      });
+    return [...writes.filter(({ from }) => from < until), ...calls];
+  }
+
+  private writeOf({ revision, object, before }: Happening): Write | undefined {
+    const written = object ?? before;
+    return revision === undefined || !written
+      ? undefined
+      : this.byHappening.get(idOf({ key: keyOf(written), revision }));
+  }
+}
+
+const idOf = ({ key, revision }: Pick<Write, 'key' | 'revision'>): string => `${revision} ${key}`;

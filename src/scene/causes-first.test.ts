@@ -1,0 +1,91 @@
+// @module-tag slow
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { Lookahead } from '../engine/cluster.ts';
+import { bySuite, SEED, sampleInCi } from '../engine/testing/effort.ts';
+import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../engine/testing/stories.ts';
+import { answered, type WatchedCluster, watchCluster } from '../headless/scene.ts';
+import type { Beat } from '../model/protocol/story.ts';
+import type { Watched } from '../testing/scenes/clusters.ts';
+import { EarlyEffects } from '../testing/scenes/early-effects.ts';
+import { anySituation, bringAbout, momentsOf } from '../testing/scenes/situations.ts';
+import { loadView } from './views.ts';
+
+async function followed({ cluster, state }: WatchedCluster, beats: readonly Beat[]): Promise<EarlyEffects> {
+  const early = new EarlyEffects();
+  const goTo = (at: number): void => {
+    cluster.advanceTo(Math.max(at, cluster.now));
+    cluster.publish();
+  };
+  goTo(0);
+  early.look('the beginning', state, undefined);
+  for (const beat of beats) await early.step(beat, state, goTo);
+  return early;
+}
+
+it.each(sampleInCi(Object.entries(STORIES), 4))('shows no effect before its step in %s', async (_name, story) => {
+  const cluster = begin(story, SEED);
+  for (const telling of ['gist', 'parts'] as const) {
+    const { beats } = lookAhead(cluster, telling);
+    const { found } = await followed(watchCluster(cluster.fork()), beats);
+    expect.soft(found, `${telling}\n${beats.map(wordsOf).join('\n')}`).toEqual([]);
+  }
+});
+
+const situations = fc.sample(anySituation, {
+  seed: SEED,
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? bySuite({ ci: 1, long: 12 })),
+});
+
+it.each(situations.map((one) => [one.incidents.map(({ name }) => name), one] as const))(
+  'shows no effect before its step after %j',
+  { timeout: 120_000 },
+  async (_names, situation) => {
+    const watched = [...momentsOf({ ...situation, incidents: [] })].at(-1) as Watched;
+    const { cluster } = watched;
+    for (const incident of situation.incidents) {
+      bringAbout(incident, watched);
+      const until = cluster.now + Math.min(incident.thenMs, 60_000);
+      const look = new Lookahead(cluster.fork(), 'gist');
+      look.goOn(() => look.now > until + 3_000);
+      const beats = look.beats.filter(({ to }) => to <= until);
+      const { found } = await followed(watched, beats);
+      expect.soft(found, `${incident.name}\n${beats.map(wordsOf).join('\n')}`).toEqual([]);
+      cluster.advanceTo(until);
+      cluster.publish();
+    }
+  },
+);
+
+it('notices a pod that is on its node before the scheduler’s step', async () => {
+  const cluster = begin(STORIES.apply as StoryToTell);
+  const beats = lookAhead(cluster, 'gist').beats.map(({ heldBack: _, ...beat }) => beat);
+  const { found } = await followed(watchCluster(cluster), beats);
+  expect(found.join('\n')).toMatch(/"placed Pod.*belongs to pods-placed.*seen with pods-made/);
+});
+
+it('draws new pods without a node, although the cluster has bound one already', async () => {
+  const watched = watchCluster(begin(STORIES.apply as StoryToTell));
+  const { cluster, state } = watched;
+  const step = lookAhead(cluster, 'gist').beats.find(({ fact }) => fact.say === 'pods-made') as Beat;
+  cluster.advanceTo(step.to);
+  cluster.publish();
+  expect(state.unboundPods()).toHaveLength(2);
+  const scene = answered(await loadView('machines'), watched, { step }, { width: 1600, height: 900 });
+  expect(JSON.stringify(scene.boxes.map(({ marks }) => marks)).match(/no node yet/g)).toHaveLength(3);
+});
+
+it.each(['apply', 'whole-app'])('gives each component that takes part in %s a main step', (name) => {
+  const { beats } = lookAhead(begin(STORIES[name] as StoryToTell), 'gist');
+  expect([...new Set(beats.flatMap(({ actor }) => actor ?? []))]).toEqual([
+    'user',
+    'deployment-controller',
+    'replicaset-controller',
+    'scheduler',
+    'kubelet',
+    'endpointslice-controller',
+    'kube-proxy',
+  ]);
+  expect(beats.map(wordsOf).join(' ')).toMatch(/API server.*etcd.*containerd/);
+});

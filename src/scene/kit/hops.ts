@@ -1,0 +1,150 @@
+/** A step's messages on their wires, with a word or two on them. The stage, videos and figures draw the same marks. */
+
+import type { MessageView } from '../../model/cluster.ts';
+import { onceForEach } from '../../model/once-for-each.ts';
+import type { Hop } from '../../model/protocol/story.ts';
+import { hasFactWords, messageLabel } from '../../words/first-words.ts';
+import { ON_BRAND, SURFACE } from './colours.ts';
+import { chip, type Item, title } from './drawing/row.ts';
+import { overlaps, type Path, type Point, pointAt, type Rect, rect } from './geometry.ts';
+import { hueOfMessage, messageMarks, type pathsIn } from './motion.ts';
+import { SPACE, TYPE } from './scales.ts';
+import type { Mark, Scene } from './scene.ts';
+
+export interface Label {
+  readonly area: Rect;
+  readonly item: Item;
+}
+
+export const labelMarks = ({ area, item }: Label): Mark[] => item.draw(area.x, area.y + area.height / 2);
+
+const HEIGHT = 22;
+/** Between a message and its label, and further where the names beside a short wire leave no room. */
+const DISTANCES = [10, 24, 40, 64, 96];
+/** A label's way is checked for names at intervals of this length. */
+const INTERVAL = 12;
+
+/** Whether a view shows a step's hops. The close-ups show all of its messages instead, at their own times. */
+export const showsHops = ({ table, live }: Scene): boolean => table !== undefined || live?.speed === 'story';
+
+export const hopAt = (hops: readonly Hop[] | undefined, now: number): Hop | undefined =>
+  hops?.find(({ from, to }) => from <= now && now < to);
+
+export const shareOfHop = ({ from, to }: Hop, now: number): number =>
+  Math.min(1, Math.max(0, (now - from) / (to - from)));
+
+/** The hop that is under way at that time, with its label. */
+export function hopMarks(
+  hops: readonly Hop[] | undefined,
+  now: number,
+  scene: Scene,
+  pathBetween: ReturnType<typeof pathsIn>,
+): Mark[] {
+  const hop = hopAt(hops, now);
+  if (hop === undefined) return [];
+  const share = shareOfHop(hop, now);
+  const dots = hop.messages.flatMap((message) => {
+    const path = pathBetween(message.from, message.to);
+    return path === undefined ? [] : messageMarks(message, pointAt(path, share), hop.messages.length);
+  });
+  const label = labelOf(hop, scene, pathBetween)?.(share);
+  return [...dots, ...(label ? labelMarks(label) : [])];
+}
+
+/** The first of its messages that has a wire in the scene. The label is on that one. */
+export function firstOnWire(
+  { messages }: Hop,
+  pathBetween: ReturnType<typeof pathsIn>,
+): { readonly message: MessageView; readonly path: Path } | undefined {
+  for (const message of messages) {
+    const path = pathBetween(message.from, message.to);
+    if (path !== undefined) return { message, path };
+  }
+  return undefined;
+}
+
+/**
+ * Gives a hop's one label for each share of its way. It travels beside its message, and waits wherever it would cover a
+ * name. Undefined if there is no room for it anywhere.
+ */
+export function labelOf(
+  hop: Hop,
+  scene: Scene,
+  pathBetween: ReturnType<typeof pathsIn>,
+): ((share: number) => Label) | undefined {
+  const { message, path } = firstOnWire(hop, pathBetween) ?? {};
+  if (message?.fact === undefined || path === undefined || !hasFactWords()) return undefined;
+  const words = messageLabel(message.fact, 'brief') + (hop.count === undefined ? '' : ` ×${hop.count}`);
+  const hue = hueOfMessage(message);
+  const isHollow = hop.isAnswer || message.traffic === 'response';
+  const paint = isHollow ? { fill: SURFACE, stroke: hue, strokeWidth: 1.5 } : { fill: hue };
+  const item = chip(title(words, TYPE.s, isHollow ? hue : ON_BRAND), paint, HEIGHT, SPACE[2]);
+  const way = freeWay(item, path, scene);
+  if (way === undefined) return undefined;
+  return (share) => ({
+    item,
+    area: areaAt(item, pointAt(path, Math.min(way.last, Math.max(way.first, share))), way.offset),
+  });
+}
+
+/** From a point of the wire to the label's middle, and the shares of the wire between which that covers nothing. */
+interface Way {
+  readonly offset: Point;
+  readonly first: number;
+  readonly last: number;
+}
+
+function freeWay(item: Item, path: Path, scene: Scene): Way | undefined {
+  const names = namesIn(scene);
+  const count = Math.max(1, Math.ceil(path.length / INTERVAL));
+  const points = Array.from({ length: count + 1 }, (_, i) => pointAt(path, i / count));
+  const isFree = (area: Rect): boolean =>
+    area.x >= 0 &&
+    area.y >= 0 &&
+    area.x + area.width <= scene.width &&
+    area.y + area.height <= scene.height &&
+    !names.some((name) => overlaps(area, name));
+  for (const distance of DISTANCES) {
+    const across = distance + item.width / 2;
+    const along = distance + HEIGHT / 2;
+    const offsets = [
+      { x: across, y: 0 },
+      { x: 0, y: -along },
+      { x: -across, y: 0 },
+      { x: 0, y: along },
+      ...[across, -across].flatMap((x) => [-HEIGHT, HEIGHT].map((y) => ({ x, y: y * 0.75 }))),
+    ];
+    const ways = offsets.flatMap((offset): Way[] => {
+      const [first, last] = longestRun(points.map((at) => isFree(areaAt(item, at, offset))));
+      return last < first ? [] : [{ offset, first: first / count, last: last / count }];
+    });
+    const [best] = ways.sort((a, b) => b.last - b.first - (a.last - a.first));
+    if (best !== undefined) return best;
+  }
+  return undefined;
+}
+
+const areaAt = ({ width }: Item, at: Point, offset: Point): Rect =>
+  rect(at.x + offset.x - width / 2, at.y + offset.y - HEIGHT / 2, width, HEIGHT);
+
+/** The first and the last index; the last is the lower one if none is true. */
+function longestRun(values: readonly boolean[]): readonly [number, number] {
+  let best: readonly [number, number] = [0, -1];
+  let first = 0;
+  for (const [i, value] of values.entries()) {
+    if (!value) first = i + 1;
+    else if (i - first > best[1] - best[0]) best = [first, i];
+  }
+  return best;
+}
+
+/** Where a scene has text, an icon or a pod. */
+export const namesIn = onceForEach(({ boxes }: Scene): readonly Rect[] =>
+  boxes.flatMap(({ x, y, marks }) =>
+    marks.flatMap((mark) => {
+      if (mark.type === 'text')
+        return rect(x + mark.x - 2, y + mark.y - mark.size * 0.6, mark.width + 4, mark.size * 1.2);
+      return mark.type === 'icon' || mark.type === 'pod' ? rect(x + mark.x, y + mark.y, mark.size, mark.size) : [];
+    }),
+  ),
+);
