@@ -66,12 +66,12 @@ it('notices a pod that is on its node before the scheduler’s step', async () =
 });
 
 it('draws new pods without a node, although the cluster has bound one already', async () => {
-  const watched = watchCluster(begin(STORIES.apply as StoryToTell));
-  const { cluster, state } = watched;
+  const cluster = begin(STORIES.apply as StoryToTell);
+  const watched = watchCluster(cluster);
   const step = lookAhead(cluster, 'gist').beats.find(({ fact }) => fact.say === 'pods-made') as Beat;
   cluster.advanceTo(step.to);
   cluster.publish();
-  expect(state.unboundPods()).toHaveLength(2);
+  expect(watched.state.unboundPods()).toHaveLength(2);
   const scene = answered(await loadView('machines'), watched, { step }, { width: 1600, height: 900 });
   expect(JSON.stringify(scene.boxes.map(({ marks }) => marks)).match(/no node yet/g)).toHaveLength(3);
 });

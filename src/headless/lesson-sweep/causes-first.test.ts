@@ -1,13 +1,11 @@
 // @module-tag slow
 
-import { appendFileSync } from 'node:fs'; // DEBUG
 import { expect, it } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../scripts/texts/lesson-files.ts';
 import { sampleInCi } from '../../engine/testing/effort.ts';
 import { ALL_AT_WORK, demosFor, lessonOfDemo } from '../../lessons/course/architecture.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { lessonSteps } from '../../lessons/walk/lesson-steps.ts';
-import { heldAt } from '../../model/protocol/held-back.ts'; // DEBUG
 import { EarlyEffects } from '../../testing/scenes/early-effects.ts';
 import { inReplay } from '../pictures.ts';
 
@@ -19,18 +17,6 @@ const earlyIn = (lesson: Lesson): Promise<readonly string[]> =>
     for await (const { beat, stop, phase, focus } of lessonSteps(replay, lesson, 'gist')) {
       if (beat) await early.step(beat, replay.state, goTo);
       else early.look(`"${stop.name}" (${phase})`, replay.state, focus.heldBack);
-      if (beat) appendFileSync('/tmp/order-held.txt', `     ${beat.fact.say}\n`); // DEBUG
-      if (phase === 'reached')
-        appendFileSync(
-          '/tmp/order-held.txt',
-          `${lesson.title} / ${stop.name}: ${
-            heldAt(focus.heldBack, replay.state.now).length
-              ? `HELD ${JSON.stringify(stop.until)} ${heldAt(focus.heldBack, replay.state.now)
-                  .filter((h) => !(h.of === 'write' && h.key.startsWith('Event')))
-                  .map((h) => (h.of === 'write' ? h.key : h.of))} SAY ${stop.say}`
-              : ''
-          }\n`,
-        ); // DEBUG
     }
     return early.found;
   });

@@ -5,11 +5,11 @@ import { onceForEach } from '../../model/once-for-each.ts';
 import type { Hop } from '../../model/protocol/story.ts';
 import { hasFactWords, messageLabel } from '../../words/first-words.ts';
 import { ON_BRAND, SURFACE } from './colours.ts';
-import { chip, type Item, title } from './drawing/row.ts';
+import { chip, group, type Item, title } from './drawing/row.ts';
 import { overlaps, type Path, type Point, pointAt, type Rect, rect } from './geometry.ts';
 import { hueOfMessage, messageMarks, type pathsIn } from './motion.ts';
 import { SPACE, TYPE } from './scales.ts';
-import type { Mark, Scene } from './scene.ts';
+import type { Colour, Mark, Scene } from './scene.ts';
 
 export interface Label {
   readonly area: Rect;
@@ -21,6 +21,8 @@ export const labelMarks = ({ area, item }: Label): Mark[] => item.draw(area.x, a
 const HEIGHT = 22;
 /** Between a message and its label, and further where the names beside a short wire leave no room. */
 const DISTANCES = [10, 24, 40, 64, 96];
+/** On a shorter wire than this, the eye cannot tell which way a message moves. */
+const SHORT = 48;
 /** A label's way is checked for names at intervals of this length. */
 const INTERVAL = 12;
 
@@ -78,13 +80,29 @@ export function labelOf(
   const hue = hueOfMessage(message);
   const isHollow = hop.isAnswer || message.traffic === 'response';
   const paint = isHollow ? { fill: SURFACE, stroke: hue, strokeWidth: 1.5 } : { fill: hue };
-  const item = chip(title(words, TYPE.s, isHollow ? hue : ON_BRAND), paint, HEIGHT, SPACE[2]);
+  const ink = isHollow ? hue : ON_BRAND;
+  const content = group([path.length < SHORT && arrowAlong(path, ink), title(words, TYPE.s, ink)]);
+  const item = chip(content, paint, HEIGHT, SPACE[2]);
   const way = freeWay(item, path, scene);
   if (way === undefined) return undefined;
   return (share) => ({
     item,
     area: areaAt(item, pointAt(path, Math.min(way.last, Math.max(way.first, share))), way.offset),
   });
+}
+
+function arrowAlong(path: Path, stroke: Colour): Item {
+  const start = pointAt(path, 0);
+  const end = pointAt(path, 1);
+  const isUpright = Math.abs(end.y - start.y) >= Math.abs(end.x - start.x);
+  const dx = isUpright ? 0 : 5 * Math.sign(end.x - start.x);
+  const dy = isUpright ? 5 * Math.sign(end.y - start.y) : 0;
+  const draw = (left: number, y: number): Mark[] => {
+    const x = left + 5;
+    const d = `M${x - dx} ${y - dy}L${x + dx} ${y + dy}M${x - dy} ${y - dx}L${x + dx} ${y + dy}L${x + dy} ${y + dx}`;
+    return [{ type: 'path', d, stroke, strokeWidth: 1.75 }];
+  };
+  return { width: 10, draw };
 }
 
 /** From a point of the wire to the label's middle, and the shares of the wire between which that covers nothing. */

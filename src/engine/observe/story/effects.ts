@@ -16,6 +16,9 @@ interface Write {
   readonly before: KeyValue | undefined;
 }
 
+/** A kubelet reports that it is creating a pod's containers at most so long before it asks the runtime for them. */
+const PREPARES_MS = 400;
+
 /** The first write to each object that a picture does not have yet, by the object's key. */
 export type HiddenWrites = ReadonlyMap<string, Write>;
 
@@ -30,6 +33,8 @@ export class Effects {
   /** By key: the newest revision that a step has told, and the newest that has had its turn, told or not. */
   private readonly told = new Map<string, number>();
   private readonly passed = new Map<string, number>();
+  /** A picture has had the writes to pods that no step tells, up to this time. */
+  private podsShownUntil = 0;
   private readonly startedPods = new Set<string>();
   /** By node: the last two times at which its rules were written. */
   private readonly rulesWritten = new Map<string, readonly [before: number, last: number]>();
@@ -116,12 +121,26 @@ export class Effects {
     const awaited = new Set(later.flatMap((one) => this.writeOf(one) ?? []).filter((one) => isAfter(this.told, one)));
     const calls = later.filter((one) => this.onNodes.has(one));
     const since = [...awaited, ...calls].reduce((first, { at }) => Math.min(first, at), Number.POSITIVE_INFINITY);
+    const podsSince = Math.min(since, this.preparedSince(calls));
     const hidden = new Map<string, Write>();
-    for (let i = this.writes.length - 1; (this.writes[i]?.at ?? Number.NEGATIVE_INFINITY) >= since; i--) {
+    for (let i = this.writes.length - 1; (this.writes[i]?.at ?? Number.NEGATIVE_INFINITY) >= podsSince; i--) {
       const write = this.writes[i] as Write;
+      if (write.at < since && !write.key.startsWith('Pod/')) continue;
       if (awaited.has(write) || isAfter(this.passed, write)) hidden.set(write.key, write);
     }
     return hidden;
+  }
+
+  /** A step has ended at that time, and these are still to be told. */
+  noteShown(at: number, later: readonly Happening[]): void {
+    this.podsShownUntil = Math.min(at, this.preparedSince(later));
+  }
+
+  /** When the kubelets began with the pods for which they make these calls. */
+  private preparedSince(happenings: readonly Happening[]): number {
+    const calls = happenings.filter((one) => one.what !== 'rules-written' && this.onNodes.has(one));
+    const first = calls.reduce((least, { at }) => Math.min(least, at), Number.POSITIVE_INFINITY);
+    return Math.max(this.podsShownUntil, first - PREPARES_MS);
   }
 
   /** What a picture leaves out before that time, as long as these have not been told. */

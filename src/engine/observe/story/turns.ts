@@ -68,6 +68,7 @@ export class Turns {
     // A command may carry the clock a little past the step. What the reader has written by then is its result.
     const awaited = later.filter((one) => one.what !== 'desired-state-stored' || effects.timeOf(one) <= to);
     const heldBack = [...before, ...effects.heldBack(awaited, to + LATE_STEP_MS)];
+    effects.noteShown(to, later);
     return {
       ...(arrivesAt !== undefined && { arrivesAt, hops: this.hops.of(deeds, from, arrivesAt, to) }),
       ...(heldBack.length > 0 && { heldBack }),
