@@ -18,11 +18,11 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
 // They are applied without what their guides have people make first.
 describe('the story of a file that people apply', () => {
   test.each(sampleInCi(FIELD_MANIFESTS, 8))(
-    '%s has at most 12 main steps, which agree with the cluster',
+    '%s has at most 14 main steps, which agree with the cluster',
     (file, text) => {
       const cluster = begin({ title: file, act: (it) => void perform(it, { act: 'apply', text }) });
       const { beats } = lookAhead(cluster, 'gist');
-      expect(beats.length).toBeLessThanOrEqual(12);
+      expect(beats.length).toBeLessThanOrEqual(14);
       expect(beats.map(wordsOf).at(-1)).toMatch(ENDINGS[file] ?? /\w/);
       expect(disagreements(cluster, beats)).toEqual([]);
     },

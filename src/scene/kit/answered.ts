@@ -1,7 +1,7 @@
 /** Runs a view without a stage, until the engine has answered all that it asks. */
 
 import type { Query } from '../../model/channel/query.ts';
-import { asShown } from '../../model/state/as-shown.ts';
+import { asShown } from '../../model/pods/as-shown.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { spendWork } from '../../model/work.ts';
 import type { Focus } from './focus.ts';

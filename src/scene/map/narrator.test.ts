@@ -176,7 +176,7 @@ it('credits pods that several controllers have created to none of them alone', (
     spec: pod(`app-${i}`),
   }));
   perform(cluster, { act: 'apply', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
-  expect(linksOf(storyOf(cluster))[1]).toMatchObject({ who: 'Controller manager', what: '4 pods are created' });
+  expect(linksOf(storyOf(cluster))[2]).toMatchObject({ who: 'Controller manager', what: '4 pods are created' });
 });
 
 it.each([100_000, 352_000])('agrees with the map when a node returns after %i ms', (ms) => {

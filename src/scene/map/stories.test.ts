@@ -39,7 +39,7 @@ function told(story: StoryToTell, seed = 1): { words: string[]; wrong: string[] 
 describe('the sentence and the picture agree', () => {
   it('in the first story', () => {
     const { words, wrong } = told(STORIES.apply as StoryToTell);
-    expect(words[1]).toMatch(/creates 3 pods.* still wait/);
+    expect(words[2]).toMatch(/creates 3 pods.* only an object in etcd/);
     expect(wrong).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
 import { isReady } from '../../model/api/conditions.ts';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import type { Beat } from '../../model/protocol/story.ts';
-import { asShown } from '../../model/state/as-shown.ts';
+import { asShown } from '../../model/pods/as-shown.ts';
 import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 

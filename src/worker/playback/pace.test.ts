@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MessageView } from '../../model/cluster.ts';
-import type { Beat } from '../../model/protocol/story.ts';
+import type { Beat, Hop } from '../../model/protocol/story.ts';
 import { Motion } from './pace.ts';
 
 const flight = (sentAt: number, dueAt: number): MessageView => ({
@@ -68,4 +68,15 @@ it('comes to its end at once when it is asked to, and stays there', () => {
 it('does not go back to what has passed', () => {
   const motion = new Motion(beat(10, flight(0, 10)), 40);
   expect([motion.to, motion.after(16)]).toEqual([40, 40]);
+});
+
+const hop = (from: number, to: number, isAnswer?: true): Hop => ({ messages: [flight(0, 1)], from, to, isAnswer });
+
+it('gives each hop the same time, after the actor has lit up and before the answer', () => {
+  const told = { ...beat(40), hops: [hop(0, 0.25), hop(0.25, 12), hop(39.75, 40, true)] };
+  const between = (from: number, to: number): number => realMs(new Motion(told, 0, told.to, true), from, to);
+  expect(new Motion(told, 0, told.to, true).after(200)).toBe(0);
+  expect(between(0.001, 0.25)).toBeGreaterThan(700);
+  expect(Math.abs(between(0.25, 12) - between(0.001, 0.25))).toBeLessThan(10);
+  expect(between(12, 39.75)).toBeGreaterThan(200);
 });

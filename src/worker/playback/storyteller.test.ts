@@ -15,12 +15,14 @@ it('looks ahead after an act, and waits for the reader', () => {
   host.pass();
   expect(host.beats.map(({ fact }) => fact.say)).toEqual([
     'copies-wanted',
+    'set-made',
     'pods-made',
     'pods-placed',
     'services-wanted',
     'images-fetched',
     'containers-started',
     'pods-ready',
+    'endpoints-listed',
     'rules-written',
   ]);
   expect([host.now, host.told]).toMatchObject([now, { beat: -1, isShown: true }]);

@@ -6,6 +6,7 @@ import { appsOf } from './lists.ts';
 import { type App, isSystem, isWorkload, type StoryContext } from './scene.ts';
 
 const START: ReadonlySet<What> = new Set([
+  'set-made',
   'pod-made',
   'pod-placed',
   'address-given',

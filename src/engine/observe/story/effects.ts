@@ -102,10 +102,10 @@ export class Effects {
         newest.set(key, Math.max(revision, newest.get(key) ?? 0));
   }
 
-  /** The writes to this object until that time have had their turn. */
-  passUpTo(key: string, at: number): void {
+  /** A step tells of this object as it is at that time. */
+  tellUpTo(key: string, at: number): void {
     const write = this.writes.findLast((one) => one.key === key && one.at <= at);
-    if (write !== undefined) this.passed.set(key, Math.max(write.revision, this.passed.get(key) ?? 0));
+    for (const newest of [this.passed, this.told]) newest.set(key, Math.max(write?.revision ?? 0, newest.get(key) ?? 0));
   }
 
   /**

@@ -64,7 +64,7 @@ export class Turns {
     const isNew = present !== undefined && groups.includes(present);
     const before = arrivesAt !== undefined && isNew ? effects.heldBack([...own, ...later], arrivesAt) : [];
     effects.pass(own, true);
-    for (const { key, at } of groups.flatMap((group) => reportOf(group, this.scene) ?? [])) effects.passUpTo(key, at);
+    for (const { key, at } of groups.flatMap((group) => reportOf(group, this.scene) ?? [])) effects.tellUpTo(key, at);
     // A command may carry the clock a little past the step. What the reader has written by then is its result.
     const awaited = later.filter((one) => one.what !== 'desired-state-stored' || effects.timeOf(one) <= to);
     const heldBack = [...before, ...effects.heldBack(awaited, to + LATE_STEP_MS)];

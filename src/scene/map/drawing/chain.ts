@@ -33,8 +33,8 @@ export function addChain(map: MapDrawing, corner: Rect, strip: ChainList | undef
     const ground = rect(0, layout.height, sheet.width, sheet.height - layout.height);
     sheet.add('chain', box(ground, { radius: 0, fill: CANVAS }), { area: ground, isPinned });
   }
-  for (const [i, link] of list?.links.entries() ?? []) {
-    const whole = chain.links[i] as ChainLink;
+  for (const link of list?.links ?? []) {
+    const whole = chain.links.find(({ number }) => number === link.number) as ChainLink;
     const area = { ...link.area, y: link.area.y + (strip ? layout.height : 0) };
     sheet.add(`chain/${link.number}`, lineOf(link, area, list?.says ?? 'all', chain.current === link.place), {
       ...controlOf(chain, whole),

@@ -26,14 +26,15 @@ const MOST_OF_SHEET = 0.25;
 export function stripsFor(links: readonly ChainLink[], { width, height }: Size): ChainList[] {
   const margin = width > 1300 ? 2 * MARGIN : MARGIN;
   const room = rect(margin, 0, width - 2 * margin, MOST_OF_SHEET * height);
-  const lists = listsIn(links, room);
+  const lists = listsIn(links, room).filter((list) => list.links.length === links.length);
   return lists.length > 0 ? lists : [inLines(briefly(links), room)];
 }
 
-/** Only forms in which all steps fit: with one left out, the rest would tell another story. */
+/** Only forms in which all actors fit: with one left out, the rest would tell another story. */
 export function listsIn(links: readonly ChainLink[], room: Rect): ChainList[] {
   const brief = briefly(links);
-  return [inColumns(links, room, 'all'), inColumns(brief, room, 'actor'), inLines(brief, room)].filter(
+  const turns = links.filter(({ who }, i) => who === undefined || who !== links[i - 1]?.who);
+  return [inColumns(links, room, 'all'), inColumns(brief, room, 'actor'), inLines(brief, room), inLines(turns, room)].filter(
     (list) => list.height <= room.height && list.links.every(({ area }) => area.width <= room.width),
   );
 }

@@ -33,11 +33,11 @@ it('brings in one part at a time, and ends on the chain of what each has done', 
   const last = reader.scene(DESK, { chain: { links: linksOf(reader.beats) } });
   expect(chainOn(last)).toEqual([
     '1. You: Desired state is stored',
-    '2. ReplicaSet controller: A pod is created',
-    '3. Scheduler: The pod is scheduled',
-    '4. kubelet: The kubelet asks for the image',
-    '5. kubelet: The container starts',
-    '6. kubelet: The pod is ready',
+    '2. Deployment controller: A ReplicaSet is created',
+    '3. ReplicaSet controller: A pod is created',
+    '4. Scheduler: The pod is scheduled',
+    // The corner has no room for the kubelet's two further steps.
+    '5. kubelet: The kubelet asks for the image',
   ]);
   expect([...scenes, last].flatMap((scene) => pictureFlaws(scene))).toEqual([]);
 });

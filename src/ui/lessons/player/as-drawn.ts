@@ -3,11 +3,13 @@ import { beatText } from '../../../words/index.ts';
 import { TEXT } from './text.ts';
 
 /**
- * A step's sentences in the terms of `idea/cluster`, which has no records of ReplicaSets or EndpointSlices, and calls
+ * A step's sentences in the terms of `idea/cluster`, which has no names of ReplicaSets and no EndpointSlices, and calls
  * containerd the runtime. Undefined where the usual ones fit.
  */
 export function asDrawn(fact: BeatFact): readonly [lead: string, rest?: string] | undefined {
   switch (fact.say) {
+    case 'set-made':
+      return [TEXT.drawn.set(fact.copies)];
     case 'pods-made':
       return [TEXT.drawn.made(fact.pods, fact.app ?? fact.set)];
     case 'images-fetched':
