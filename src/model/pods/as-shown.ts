@@ -1,10 +1,10 @@
 import type { EndpointSlice, Pod } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { hostOf } from '../machines/address.ts';
-import { podsBy } from './pod-groups.ts';
 import { type HeldBack, heldAt, heldObjects } from '../protocol/held-back.ts';
-import type { ComponentView } from '../views/components.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import type { ComponentView } from '../views/components.ts';
+import { podsBy } from './pod-groups.ts';
 
 /** The cluster as a picture shows it during a story: without the effects that are held back at this moment. */
 export function asShown(state: ClusterState, heldBack: readonly HeldBack[] | undefined): ClusterState {

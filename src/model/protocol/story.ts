@@ -1,8 +1,8 @@
 import type { BeatFact, Counted } from '../../words/beat-facts.ts';
 import type { Address } from '../machines/address.ts';
 import type { MessageView } from '../state/frame.ts';
-import type { WaitReason } from './wait.ts';
 import type { HeldBack } from './held-back.ts';
+import type { WaitReason } from './wait.ts';
 
 /**
  * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every

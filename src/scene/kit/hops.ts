@@ -19,8 +19,9 @@ export interface Label {
 export const labelMarks = ({ area, item }: Label): Mark[] => item.draw(area.x, area.y + area.height / 2);
 
 const HEIGHT = 22;
-/** Between a message and its label, and further where the names beside a short wire leave no room. */
-const DISTANCES = [10, 24, 40, 64, 96];
+/** Between a message and its label, and the most where the names beside its wire leave no room. */
+const BESIDE = 10;
+const FURTHEST = 160;
 /** On a shorter wire than this, the eye cannot tell which way a message moves. */
 const SHORT = 48;
 /** A label's way is checked for names at intervals of this length. */
@@ -122,24 +123,37 @@ function freeWay(item: Item, path: Path, scene: Scene): Way | undefined {
     area.x + area.width <= scene.width &&
     area.y + area.height <= scene.height &&
     !names.some((name) => overlaps(area, name));
-  for (const distance of DISTANCES) {
-    const across = distance + item.width / 2;
-    const along = distance + HEIGHT / 2;
-    const offsets = [
-      { x: across, y: 0 },
-      { x: 0, y: -along },
-      { x: -across, y: 0 },
-      { x: 0, y: along },
-      ...[across, -across].flatMap((x) => [-HEIGHT, HEIGHT].map((y) => ({ x, y: y * 0.75 }))),
-    ];
-    const ways = offsets.flatMap((offset): Way[] => {
-      const [first, last] = longestRun(points.map((at) => isFree(areaAt(item, at, offset))));
-      return last < first ? [] : [{ offset, first: first / count, last: last / count }];
-    });
-    const [best] = ways.sort((a, b) => b.last - b.first - (a.last - a.first));
-    if (best !== undefined) return best;
-  }
-  return undefined;
+  const across = BESIDE + item.width / 2;
+  const along = BESIDE + HEIGHT / 2;
+  const beside = [
+    { x: across, y: 0 },
+    { x: 0, y: -along },
+    { x: -across, y: 0 },
+    { x: 0, y: along },
+    ...[across, -across].flatMap((x) => [-along, along].map((y) => ({ x, y }))),
+  ];
+  const ways = beside.flatMap((offset): Way[] => {
+    const [first, last] = longestRun(points.map((at) => isFree(areaAt(item, at, offset))));
+    return last < first ? [] : [{ offset, first: first / count, last: last / count }];
+  });
+  const [best] = ways.sort((a, b) => b.last - b.first - (a.last - a.first));
+  if (best !== undefined) return best;
+  const middle = pointAt(path, 0.5);
+  const offset = offsetsAround(item).find((one) => isFree(areaAt(item, middle, one)));
+  return offset && { offset, first: 0.5, last: 0.5 };
+}
+
+/** The places of a label that leave its message in sight, the nearest first. */
+function offsetsAround({ width }: Item): Point[] {
+  const range = (reach: number, step: number): number[] =>
+    Array.from({ length: 2 * Math.floor(reach / step) + 1 }, (_, i) => (i - Math.floor(reach / step)) * step);
+  const gapOf = ({ x, y }: Point): number =>
+    Math.hypot(Math.max(0, Math.abs(x) - width / 2), Math.max(0, Math.abs(y) - HEIGHT / 2));
+  const all = range(FURTHEST + width / 2, SPACE[2]).flatMap((x) => range(FURTHEST, SPACE[1]).map((y) => ({ x, y })));
+  const distanceOf = (offset: Point): number => gapOf(offset) + Math.abs(offset.x) / 8;
+  return all
+    .filter((one) => gapOf(one) >= BESIDE && gapOf(one) <= FURTHEST)
+    .sort((a, b) => distanceOf(a) - distanceOf(b));
 }
 
 const areaAt = ({ width }: Item, at: Point, offset: Point): Rect =>

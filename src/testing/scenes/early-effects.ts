@@ -1,8 +1,8 @@
 /** Finds effects that a picture has before the step that tells of them. It knows only the steps' sentences and what is shown. */
 import { isReady } from '../../model/api/conditions.ts';
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
-import type { Beat } from '../../model/protocol/story.ts';
 import { asShown } from '../../model/pods/as-shown.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 

@@ -105,7 +105,8 @@ export class Effects {
   /** A step tells of this object as it is at that time. */
   tellUpTo(key: string, at: number): void {
     const write = this.writes.findLast((one) => one.key === key && one.at <= at);
-    for (const newest of [this.passed, this.told]) newest.set(key, Math.max(write?.revision ?? 0, newest.get(key) ?? 0));
+    for (const newest of [this.passed, this.told])
+      newest.set(key, Math.max(write?.revision ?? 0, newest.get(key) ?? 0));
   }
 
   /**

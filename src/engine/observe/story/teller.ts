@@ -23,8 +23,8 @@ import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import { namedIn, objectsOf } from './subjects.ts';
 import { blockedDrain } from './threads/evictions.ts';
 import { isAftermath, type Topic } from './topic.ts';
-import { waitBefore } from './wait-reason.ts';
 import { hasMessage, reportOf, SHORTEST_STEP_MS, Turns } from './turns.ts';
+import { waitBefore } from './wait-reason.ts';
 
 /** Time in which there was nothing to tell is worth a word from here on. */
 const LATER_MS = 10_000;
@@ -321,7 +321,10 @@ export class Teller {
     const ends = groups.map((group) =>
       Math.max(group.last + (group.topic === 'leader' ? HEARS_MS : 0), reportOf(group, this.scene)?.at ?? 0),
     );
-    return ends.reduce((latest, end) => Math.max(latest, end), this.until + (groups.some(hasMessage) ? SHORTEST_STEP_MS : 0));
+    return ends.reduce(
+      (latest, end) => Math.max(latest, end),
+      this.until + (groups.some(hasMessage) ? SHORTEST_STEP_MS : 0),
+    );
   }
 
   private add(fact: BeatFact, groups: readonly Group<Topic>[], end = this.until): void {

@@ -18,7 +18,10 @@ const MOST_PODS = 2_000;
 export const hasMessage = ({ topic, list: [first] }: Group<Topic>): boolean =>
   topic !== 'outside' && first !== undefined && first.what !== 'requests' && isFlight(first.message);
 
-export const reportOf = ({ topic, list }: Group<Topic>, scene: StoryContext): ReturnType<NonNullable<Thread['reportOf']>> =>
+export const reportOf = (
+  { topic, list }: Group<Topic>,
+  scene: StoryContext,
+): ReturnType<NonNullable<Thread['reportOf']>> =>
   typeof topic === 'string' ? undefined : topic.reportOf?.(list[0] as Happening, scene);
 
 /** Components overlap in time, but steps take turns. This says what a step shows, and what has to wait for a later one. */

@@ -34,9 +34,12 @@ export function stripsFor(links: readonly ChainLink[], { width, height }: Size):
 export function listsIn(links: readonly ChainLink[], room: Rect): ChainList[] {
   const brief = briefly(links);
   const turns = links.filter(({ who }, i) => who === undefined || who !== links[i - 1]?.who);
-  return [inColumns(links, room, 'all'), inColumns(brief, room, 'actor'), inLines(brief, room), inLines(turns, room)].filter(
-    (list) => list.height <= room.height && list.links.every(({ area }) => area.width <= room.width),
-  );
+  return [
+    inColumns(links, room, 'all'),
+    inColumns(brief, room, 'actor'),
+    inLines(brief, room),
+    inLines(turns, room),
+  ].filter((list) => list.height <= room.height && list.links.every(({ area }) => area.width <= room.width));
 }
 
 /** An actor who goes on is not named again, so that the step's title takes the place. */
