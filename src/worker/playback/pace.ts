@@ -10,6 +10,8 @@ const WAIT_MS = [150, 700] as const;
 const LIGHTS_UP_MS = 250;
 const HOP_MS = 800;
 const ANSWER_MS = 550;
+/** More hops than these share their time, because the page takes a step for stalled after a few seconds. */
+const MOST_HOPS = 3;
 /** Real time in which the effect of a message is seen before its answer leaves. */
 const EFFECT_MS = 250;
 /** Requests are seen as fast as they come, for so long at most. */
@@ -125,12 +127,13 @@ function oneByOne({ hops = [] }: Beat, now: number, to: number): readonly Stretc
     stretches.push({ from: at, to: end, realMs, isWait });
     at = end;
   };
+  const hopMs = HOP_MS * Math.min(1, MOST_HOPS / hops.filter(({ isAnswer }) => !isAnswer).length);
   for (const [i, hop] of hops.entries()) {
     const pauseMs = hop.isAnswer ? EFFECT_MS : i === 0 ? LIGHTS_UP_MS : 0;
     if (hop.to <= now) continue;
     if (hop.from > at) add(hop.from, Math.max(pauseMs, waitOf(hop.from - at)), true);
     else if (pauseMs > 0) add(at, pauseMs, false);
-    add(hop.to, hop.isAnswer ? ANSWER_MS : HOP_MS, false);
+    add(hop.to, hop.isAnswer ? ANSWER_MS : hopMs, false);
   }
   if (to > at) add(to, waitOf(to - at), true);
   return stretches;
