@@ -14,7 +14,7 @@ import { like, pattern, say } from './words.ts';
 test.use({ reducedMotion: 'reduce' });
 
 const APPLIED = say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 });
-const PODS_MADE = like('cluster/steps.pods-made.text', { had: 0, maker: 'ReplicaSet', pods: 3 });
+const SET_MADE = like('cluster/steps.set-made.text', { app: 'web', copies: 3 });
 const QUESTION_STOP = lessonOf(EXAMPLE).stops[1] as Stop;
 const WRONG_ANSWER = QUESTION_STOP.question?.answers.find(({ right }) => !right)?.text as string;
 
@@ -59,8 +59,8 @@ test('an embed is a still picture until Play, and then tells its story', { tag: 
   expect(asked.filter((url) => /player|worker|font/.test(url))).toEqual([]);
   await startAndHold(embed);
   await button(embed, say('embed.next')).click();
-  await expect(embed.locator('[data-stage]')).toContainText(PODS_MADE);
-  await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${APPLIED}.*${PODS_MADE}`);
+  await expect(embed.locator('[data-stage]')).toContainText(SET_MADE);
+  await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${APPLIED}.*${SET_MADE}`);
   await embed.getByRole('slider', { name: say('figure-player.position') }).fill('100');
   await expect(service(embed, 'web', 3)).toBeVisible();
 });
@@ -126,19 +126,19 @@ test('one embed at a time has an engine, each keeps its place, and acts need per
   const other = page.frameLocator('#too-big');
   await startAndHold(one);
   await button(one, say('embed.next')).click();
-  await expect(one.locator('[data-stage]')).toContainText(PODS_MADE);
+  await expect(one.locator('[data-stage]')).toContainText(SET_MADE);
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'act', act: 'kubectl delete deploy web' }, '*')");
   await expect.poll(() => heard.map(({ message }) => message).join()).toContain('Acts are refused');
   await button(other, FRAME_WORDS.play).click();
   await expect(other.locator('[data-stage]')).toContainText('too-big');
   await expect.poll(() => page.workers().length).toBe(1);
-  await expect(one.getByText(PODS_MADE)).toBeVisible();
+  await expect(one.getByText(SET_MADE)).toBeVisible();
   await button(one, FRAME_WORDS.goOn).click();
   await button(one, say('figure-player.pause')).click();
   const timeline = one.getByRole('slider', { name: say('figure-player.position') });
   await expect(timeline).toHaveAttribute(
     'aria-valuetext',
-    like('story-controls.placeOf', { place: /[2-9]/, count: /\d/ }),
+    like('story-controls.placeOf', { place: /[2-9]/, count: /\d+/ }),
   );
   await timeline.press('Home');
   await expect(one.locator('[data-stage]')).toContainText(APPLIED);

@@ -134,11 +134,11 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
 
   // What was shown when a link was copied is what it opens.
   await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
-  await expect(storyPlace(page, 3, 9)).toBeVisible();
+  await expect(storyPlace(page, 4, 11)).toBeVisible();
   await chooseInShareMenu(page, say('commands.copy-link'));
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(storyPlace(other, 3, 9)).toBeVisible();
+  await expect(storyPlace(other, 4, 11)).toBeVisible();
   await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
 
   await other.goto(`index.html?seed=3${link.slice(link.indexOf('#'), -30)}`);

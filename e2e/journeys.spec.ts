@@ -14,7 +14,7 @@ test('free play, by keyboard alone: a web app, and back to one of its steps', { 
   await menuItem(page, say('free-play.hurry')).press('Enter');
   await expect(service(page, 'web', 3)).toBeVisible();
   await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
-  await expect(storyPlace(page, 3, 9)).toBeVisible();
+  await expect(storyPlace(page, 4, 11)).toBeVisible();
 });
 
 test('without a worker the engine runs in the page, and the page says so', { tag: '@long' }, async ({ page }) => {

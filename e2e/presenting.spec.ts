@@ -30,7 +30,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await page.goto('index.html?seed=1');
   await expect(apiServer(page)).toBeVisible();
   await page.getByRole('button', { name: say('free-play.deploy') }).click();
-  await expect(storyPlace(page, /\d/, 9)).toBeVisible();
+  await expect(storyPlace(page, /\d/, 11)).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: pattern`^${say('app/presenter.labels.leave')}` })).toBeVisible();
@@ -38,14 +38,14 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await expect(page.getByRole('button', { name: say('app/presenter.paused') })).toBeVisible();
 
   // On a busy computer the story has gone on before the pause.
-  await expect(told(page)).toHaveText(/^\d \/ 9$/);
+  await expect(told(page)).toHaveText(/^\d \/ 11$/);
   const first = Number.parseInt(await told(page).innerText(), 10);
   await page.keyboard.press('PageDown');
-  await expect(told(page)).toHaveText(`${first + 1} / 9`);
+  await expect(told(page)).toHaveText(`${first + 1} / 11`);
   await page.keyboard.press('ArrowRight');
-  await expect(told(page)).toHaveText(`${first + 2} / 9`);
+  await expect(told(page)).toHaveText(`${first + 2} / 11`);
   await page.keyboard.press('PageUp');
-  await expect(told(page)).toHaveText(`${first + 1} / 9`);
+  await expect(told(page)).toHaveText(`${first + 1} / 11`);
 
   await page.keyboard.press('b');
   await expect(page.getByRole('status', { name: say('app/presenter.blank') })).toBeVisible();
