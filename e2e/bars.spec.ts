@@ -283,8 +283,7 @@ test('no panel has small type', { tag: '@long' }, async ({ page }) => {
   await openThreeTiers(page);
   for (const panel of [
     ...['terminal', 'editor', 'browser', 'events', 'rules', 'steps'].map((tool) => `dock.tools.${tool}`),
-    'app.stepsSides.messages',
-    'app.stepsSides.trace',
+    'app.everyMessage',
   ]) {
     await chooseInShowMenu(page, say(panel));
     await expect(page.getByText(say('dock.loading'))).toHaveCount(0);

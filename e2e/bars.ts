@@ -35,8 +35,8 @@ export async function chooseInShowMenu(page: Page, name: string): Promise<void> 
 }
 
 /** Opens a panel, or closes it if it is open. */
-export const togglePanel = (page: Page, panel: 'editor' | 'rules' | 'trace'): Promise<void> =>
-  chooseInShowMenu(page, say(panel === 'trace' ? 'app.stepsSides.trace' : `dock.tools.${panel}`));
+export const togglePanel = (page: Page, panel: 'editor' | 'rules' | 'messages'): Promise<void> =>
+  chooseInShowMenu(page, say(panel === 'messages' ? 'app.everyMessage' : `dock.tools.${panel}`));
 
 export async function chooseUnderMore(page: Page, name: string): Promise<void> {
   await button(selectionMenu(page), pattern`^${say('free-play.more')}$`).click();

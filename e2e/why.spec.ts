@@ -37,32 +37,36 @@ test('a trace opens, is read by keyboard, and is exported as OpenTelemetry JSON'
   await why(page)
     .getByRole('button', { name: say('inspector.whyTrace') })
     .click();
-  const spans = page.getByRole('listbox', { name: say('trace.help') });
+  const spans = page.getByRole('listbox', { name: say('every-message.help') });
   await expect(spans.getByRole('option').first()).toContainText(
     say('cluster/facts.command-given', { command: 'kubectl apply' }),
   );
   await spans.focus();
-  for (const key of ['ArrowDown', 'ArrowDown', '+', '+', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await expect(spans.getByRole('option', { selected: true })).toHaveCount(1);
   await expect(
     page.getByRole('heading', { name: pattern`GET deployments/web|${like('cluster/facts.command-given')}` }).first(),
   ).toBeVisible();
-  await page.getByRole('checkbox', { name: say('trace.everything') }).check();
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, say('trace.exportAs')).click()]);
+  await page.getByRole('checkbox', { name: say('every-message.everything') }).check();
+  const exportAs = async (format: string): Promise<void> => {
+    await button(page, say('every-message.exports')).click();
+    await page.getByRole('menuitem', { name: format }).click();
+  };
+  const [download] = await Promise.all([page.waitForEvent('download'), exportAs(say('every-message.exportAs'))]);
   expect(download.suggestedFilename()).toMatch(/^trace-pod-web-.*\.json$/);
   const file = JSON.parse(readFileSync(await download.path(), 'utf8')) as { resourceSpans: unknown[] };
   expect(file.resourceSpans.length).toBeGreaterThan(6);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await button(page, say('trace.mermaid')).click();
-  await expect(page.getByText(say('trace.mermaidCopied'))).toBeVisible();
+  await exportAs(say('every-message.mermaid'));
+  await expect(page.getByText(say('every-message.mermaidCopied'))).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n.*binding/s);
   expect(await findings(page)).toEqual([]);
 });
 
-test('without anything selected the tab says what to do', { tag: '@long' }, async ({ page }) => {
+test('before anything has happened, Every message says what to do', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await togglePanel(page, 'trace');
-  await expect(page.getByText(say('trace.none'))).toBeVisible();
+  await togglePanel(page, 'messages');
+  await expect(page.getByText(say('every-message.none'))).toBeVisible();
 });
 
 test('an act is found on the timeline by keyboard, and tells what it caused', { tag: '@long' }, async ({ page }) => {

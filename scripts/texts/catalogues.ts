@@ -73,7 +73,7 @@ export function englishPhrases(): Map<string, readonly string[]> {
   ]);
 }
 
-/** Every message, by a path such as `trace › kinds › wait`. */
+/** Every message, by a path such as `dock-steps › users › fail`. */
 export function messagesOf(group: Catalogue, above = ''): Map<string, string> {
   return new Map(
     Object.entries(group).flatMap(([key, value]) =>

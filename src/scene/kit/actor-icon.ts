@@ -11,6 +11,9 @@ const OF_COMPONENT: Readonly<Record<string, IconName>> = {
   scheduler: 'scheduler',
   'controller-manager': 'controller-manager',
   'cloud-controller-manager': 'cloud',
+  cloud: 'cloud',
+  'load-balancer': 'balancer',
+  machine: 'machine',
   kubelet: 'kubelet',
   containerd: 'containerd',
   cni: 'cni',
@@ -21,5 +24,8 @@ const OF_COMPONENT: Readonly<Record<string, IconName>> = {
 /** The icon of the card in which a step's actor lives: a controller has that of the controller manager. */
 export function actorIcon({ actor, actors: [process] }: Beat): IconName {
   if (actor === undefined) return 'arrow';
-  return OF_COMPONENT[actor] ?? OF_COMPONENT[componentOf(process ?? '')] ?? 'workload';
+  return OF_COMPONENT[actor] ?? componentIcon(componentOf(process ?? ''));
 }
+
+/** What has no card of its own runs as a workload. */
+export const componentIcon = (component: string): IconName => OF_COMPONENT[component] ?? 'workload';

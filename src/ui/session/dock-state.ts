@@ -3,8 +3,8 @@
 export const TOOLS = ['terminal', 'editor', 'browser', 'steps', 'events', 'rules'] as const;
 export type Tool = (typeof TOOLS)[number];
 
-/** Steps shows the main steps of a story, every message, or the trace of one. */
-export type StepsSide = 'main' | 'messages' | 'trace';
+/** Steps shows the main steps of a story, or every message. */
+export type StepsSide = 'main' | 'messages';
 
 export type Place = 'below' | 'side';
 

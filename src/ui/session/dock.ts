@@ -28,7 +28,7 @@ const matches = (query: string): boolean => globalThis.matchMedia?.(query).match
 /** Shows a tool, or one side of Steps. */
 export function showTool(session: Session, asked: Tool | StepsSide, takesKeyboard = true): void {
   const { isFreePlay, presenting } = session.view.getState();
-  const isOfSteps = asked === 'main' || asked === 'messages' || asked === 'trace';
+  const isOfSteps = asked === 'main' || asked === 'messages';
   const tool = isOfSteps ? 'steps' : asked;
   const prefersSide = preferences.getState().editorPlace === 'side' && isFreePlay === true && matches(MEDIUM);
   const isBeside = (dock: Dock): boolean =>

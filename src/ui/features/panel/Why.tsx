@@ -79,7 +79,7 @@ export function Why({ target, version, title = TEXT.why }: WhyProps) {
 /** Shows the trace of this target. */
 function showTrace(session: Session, target: ObjectRef | number): void {
   session.view.setState({ traced: target });
-  showTool(session, 'trace');
+  showTool(session, 'messages');
 }
 
 /** What the line before spoke of, or the inspector shows anyway, is not named again. */

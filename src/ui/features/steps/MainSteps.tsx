@@ -1,86 +1,96 @@
-import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react';
-import type { Beat } from '../../../model/protocol/story.ts';
+import { type CSSProperties, Fragment, type ReactNode, useEffect, useRef } from 'react';
 import { actorIcon } from '../../../scene/kit/actor-icon.ts';
-import { TEXT as DIAGRAM } from '../../../scene/kit/diagram-text.ts';
-import { ICONS } from '../../../scene/kit/drawing/icons.ts';
+import { deedOf } from '../../../scene/kit/steps/deeds.ts';
+import { isInManager, lastingMs, type Step, type Wait } from '../../../scene/kit/steps/moments.ts';
+import { TEXT } from '../../../scene/kit/steps/text.ts';
+import { settingText, waitText } from '../../../scene/kit/wait-text.ts';
 import { durationText } from '../../../words/duration.ts';
-import { actorTitle, beatText } from '../../../words/first-words.ts';
+import { beatText } from '../../../words/first-words.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { minuteText } from '../../kit/time.ts';
 import { useSize } from '../../kit/use-size.ts';
 import { useSession } from '../../session/context.ts';
 import { chainStore, goToStep } from '../../session/narration/chain.ts';
-import { type Hop, pointOut, pointsOut } from '../../session/point-out.ts';
-import type { Step, Wait } from './moments.ts';
+import { pointOut, pointsOut } from '../../session/point-out.ts';
+import { ActorIcon } from './ActorIcon.tsx';
+import { placesOf } from './places.ts';
 import styles from './Steps.module.css';
-import { TEXT } from './text.ts';
+import { UsersBar } from './UsersBar.tsx';
 import { useSteps } from './use-steps.ts';
 
-/** In rem: the height of a step, and of what stands above and below the steps of a moment. */
-const [STEP_HEIGHT, AROUND_STEPS] = [1.5625, 2.75];
+/** In rem: the heights of a step, and of the time above the steps of a moment. */
+const STEP_HEIGHT = 1.5;
+const TIME_HEIGHT = 1.25;
 
-/** The steps of the last story, from left to right, with the waits between them. */
+/** The steps of the last story, from left to right, with the waits between them and the users' fate below. */
 export function MainSteps(): ReactNode {
   const session = useSession();
-  const element = useRef<HTMLDivElement>(null);
-  const height = useSize(element)?.height ?? 0;
-  const { moments, current } = useSteps();
-  const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-  const rows = Math.max(1, Math.floor((height / rem - AROUND_STEPS) / STEP_HEIGHT));
+  const { moments, beats, current } = useSteps();
   // A step that goes from under the pointer is not left.
   // biome-ignore lint/correctness/useExhaustiveDependencies: other steps are the reason.
   useEffect(() => () => pointOut(session), [session, moments]);
   // A lab's sentence goes back to the present when the step that was chosen is out of sight.
   useEffect(() => () => chainStore(session).setState({ chosen: undefined }), [session]);
+  if (moments.length === 0) return <p className={styles.none}>{TEXT.none}</p>;
+  return <Moments moments={moments} beats={beats} current={current} />;
+}
+
+function Moments({ moments, beats, current }: ReturnType<typeof useSteps>): ReactNode {
+  const list = useRef<HTMLOListElement>(null);
+  const size = useSize(list);
+  const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+  const most = Math.max(1, Math.floor(((size?.height ?? Number.POSITIVE_INFINITY) / rem - TIME_HEIGHT) / STEP_HEIGHT));
   return (
-    <div ref={element} className={styles.main} style={{ '--rows': rows } as CSSProperties}>
-      {moments.length === 0 ? (
-        <p className={styles.none}>{TEXT.none}</p>
-      ) : (
-        <ol className={styles.moments} aria-label={TEXT.sides.main}>
+    <div className={styles.main}>
+      <div className={styles.sheet}>
+        <ol ref={list} className={styles.moments} aria-label={TEXT.sides.main}>
           {moments.map(({ at, wait, steps }) => (
-            <li key={steps[0]?.place}>
-              {wait && <WaitCard {...wait} />}
-              <div className={styles.moment}>
-                <time>{minuteText(at).replace(/^0/, '')}</time>
-                <ol>
-                  {steps.map((step) => (
-                    <StepLine key={step.place} {...step} isCurrent={step.place === current} />
-                  ))}
-                </ol>
-              </div>
-            </li>
+            <Fragment key={at}>
+              {wait && <WaitCard {...wait} isPending={steps.length === 0} />}
+              {steps.length > 0 && (
+                <li className={styles.moment}>
+                  <time>{minuteText(at).replace(/^0/, '')}</time>
+                  <ol style={{ '--rows': rowsFor(steps.length, most) } as CSSProperties}>
+                    {steps.map((step) => (
+                      <StepLine key={step.place} {...step} isCurrent={step.place === current} />
+                    ))}
+                  </ol>
+                </li>
+              )}
+            </Fragment>
           ))}
         </ol>
-      )}
+        <UsersBar moments={moments} beats={beats} columns={list} size={size} />
+      </div>
     </div>
   );
 }
 
-function WaitCard({ ms, requests }: Wait): ReactNode {
-  return (
-    <p className={styles.wait}>
-      <Icon name="hourglass" size={18} />
-      <b>{durationText(ms)}</b>
-      {requests && (
-        <span data-has-failed={requests.unanswered > 0}>
-          {DIAGRAM.meanwhile(requests.unanswered, requests.requests)}
-        </span>
-      )}
-    </p>
-  );
-}
+/** More steps than there are lines go into columns of equal length. */
+const rowsFor = (steps: number, most: number): number => Math.ceil(steps / Math.max(1, Math.ceil(steps / most)));
 
-/** The wires that its messages took, and its actor and what that has changed, which travel on none. */
-function placesOf({ messages, actors, objects, isOfRequests }: Beat): Hop[] {
-  const parts = isOfRequests ? ['users'] : [...actors, ...objects.slice(0, 1)];
-  return [...messages.map(({ from, to }) => ({ from, to })), ...parts.map((part) => ({ from: part, to: part }))];
+function WaitCard({ ms, reason, isPending }: Wait & { readonly isPending: boolean }): ReactNode {
+  return (
+    <li className={styles.wait} data-is-pending={isPending}>
+      <b>
+        <Icon name="hourglass" size={16} />
+        <span className="visually-hidden">{TEXT.wait} </span>
+        {durationText(ms)}
+      </b>{' '}
+      {reason && <span>{waitText(reason)}</span>}{' '}
+      {reason?.settings.map((setting) => (
+        <code key={setting.name}>{settingText(setting)}</code>
+      ))}
+    </li>
+  );
 }
 
 function StepLine({ place, beat, isCurrent }: Step & { readonly isCurrent: boolean }): ReactNode {
   const session = useSession();
   const element = useRef<HTMLButtonElement>(null);
-  const { title, lead } = beatText(beat.fact);
+  const { who, what } = deedOf(beat);
+  const { lead } = beatText(beat.fact);
+  const ms = lastingMs(beat);
   useEffect(() => {
     if (isCurrent) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [isCurrent]);
@@ -90,16 +100,14 @@ function StepLine({ place, beat, isCurrent }: Step & { readonly isCurrent: boole
         ref={element}
         type="button"
         className={styles.step}
-        title={lead}
+        title={isInManager(beat) ? `${lead}\n${TEXT.inManager}` : lead}
         aria-current={isCurrent ? 'step' : undefined}
         onClick={() => goToStep(session, place)}
         {...pointsOut(session, () => placesOf(beat))}
       >
-        <svg viewBox="-6 -6 32 32" aria-hidden="true">
-          <path d={ICONS[actorIcon(beat)]} />
-        </svg>
+        <ActorIcon name={actorIcon(beat)} />
         <span>
-          {beat.actor && <b>{actorTitle(beat.actor)}</b>} {title}
+          {who && <b>{who}</b>} {what} {ms !== undefined && <i>{TEXT.lasts(durationText(ms))}</i>}
         </span>
       </button>
     </li>

@@ -1,21 +1,23 @@
 import { lazy, type ReactNode } from 'react';
+import { isInManager } from '../../../scene/kit/steps/moments.ts';
+import { TEXT } from '../../../scene/kit/steps/text.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { ToolHeader } from '../../kit/ToolHeader.tsx';
 import { useSession } from '../../session/context.ts';
 import { arrange } from '../../session/dock.ts';
 import type { StepsSide } from '../../session/dock-state.ts';
 import { useView } from '../../session/selectors.ts';
+import { ActorIcon } from './ActorIcon.tsx';
 import { MainSteps } from './MainSteps.tsx';
 import styles from './Steps.module.css';
-import { TEXT } from './text.ts';
+import { useSteps } from './use-steps.ts';
 
 const SIDES = {
   main: MainSteps,
-  messages: lazy(() => import('../messages/Messages.tsx')),
-  trace: lazy(() => import('../trace/Trace.tsx')),
+  messages: lazy(() => import('./messages/EveryMessage.tsx')),
 } satisfies Record<StepsSide, unknown>;
 
-/** What has happened: as the main steps of the last story, as every message, or as the trace of one change. */
+/** What has happened: the main steps of the last story, or the same chain as every message. */
 export default function Steps(): ReactNode {
   const session = useSession();
   const side = useView(({ dock }) => dock.steps);
@@ -23,6 +25,7 @@ export default function Steps(): ReactNode {
   return (
     <div className={styles.steps}>
       <ToolHeader>
+        {side === 'main' && <Legend />}
         <fieldset className={styles.sides} aria-label={TEXT.detail}>
           {(Object.keys(SIDES) as StepsSide[]).map((steps) => (
             <button
@@ -41,6 +44,19 @@ export default function Steps(): ReactNode {
           <Shown />
         </Boundary>
       </div>
+    </div>
+  );
+}
+
+/** The map has no card for a controller, so this says why it has the icon of another. */
+function Legend(): ReactNode {
+  if (!useSteps().beats.some(isInManager)) return null;
+  return (
+    <div className={styles.legend}>
+      <p>
+        <ActorIcon name="controller-manager" />
+        {TEXT.inManager}
+      </p>
     </div>
   );
 }

@@ -1,14 +1,16 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { type Moment, momentsOf } from '../../../scene/kit/steps/moments.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { chainStore, isWithheld } from '../../session/narration/chain.ts';
 import { useMirror, useView } from '../../session/selectors.ts';
-import { type Moment, momentsOf } from './moments.ts';
 
 export interface ToldSteps {
   readonly moments: readonly Moment[];
+  /** Those that have happened. */
+  readonly beats: readonly Beat[];
   /** The place of the step that the sentence is about. */
   readonly current: number | undefined;
 }
@@ -30,6 +32,6 @@ export function useSteps(): ToldSteps {
   if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
   const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
   const count = recounted?.length ?? furthest.count;
-  const moments = useMemo(() => momentsOf(beats.slice(0, count)), [beats, count]);
-  return { moments, current: recounted ? chosen : beat && told?.beat };
+  const shown = useMemo(() => ({ moments: momentsOf(beats, count), beats: beats.slice(0, count) }), [beats, count]);
+  return { ...shown, current: recounted ? chosen : beat && told?.beat };
 }

@@ -1,4 +1,5 @@
 import type { Mark } from '../../../model/cluster.ts';
+import { failuresIn } from '../../../model/traffic/failure-spans.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import { areUsersFailing } from '../../../scene/health/shortfall.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
@@ -13,8 +14,6 @@ const DOT = 3;
 const REACH = 6;
 /** The radius of the playhead: at the newest moment, and while it is in use. */
 const KNOB = { atRest: 4.5, inUse: 7 };
-/** While only some requests fail, a few seconds may pass without one. They do not end the red. */
-const LUCKY_MS = 3_000;
 const COLOURS = {
   line: '--line',
   ink: '--ink-soft',
@@ -94,12 +93,11 @@ export class ScrubberPainter extends Strip {
     const { requests = [], marks } = mirror.record;
     context.clearRect(0, 0, this.width, height);
     fill(requests.length > 0 ? served : line, 0, this.width);
-    const failures = requests.filter(({ isBad }) => isBad);
+    const failures = failuresIn(requests);
     for (const [i, { from, to }] of failures.entries()) {
-      const next = failures[i + 1]?.from ?? Number.POSITIVE_INFINITY;
       // The newest requests are still waiting, and count only once they have failed.
       const goesOn = i === failures.length - 1 && mirror.now >= newest && areUsersFailing(mirror);
-      fill(bad, xOf(from), xOf(goesOn ? newest : next - to <= LUCKY_MS ? next : to));
+      fill(bad, xOf(from), xOf(goesOn ? newest : to));
     }
     const isInUse = this.#held || this.#isPointedAt;
     if (isInUse) for (const { at } of marks) dot(ink, at, DOT);

@@ -24,7 +24,6 @@ const TOOL_KEYS = {
   browser: undefined,
   steps: undefined,
   messages: 'm',
-  trace: undefined,
   events: 'e',
   rules: 'r',
 };
@@ -96,7 +95,7 @@ type Shown = keyof typeof TOOL_KEYS;
 
 function toolItem(session: Session, shown: Shown): MenuItem {
   const view = session.view.getState();
-  const isSide = shown === 'messages' || shown === 'trace';
+  const isSide = shown === 'messages';
   const tool = isSide ? 'steps' : shown;
   const isAtSide = tool !== 'steps' || view.dock.steps === (isSide ? shown : 'main');
   const checked = isInSight(view, tool) && isAtSide;
@@ -107,7 +106,7 @@ function toolItem(session: Session, shown: Shown): MenuItem {
   };
   return {
     id: `panel ${shown}`,
-    label: isSide ? TEXT.stepsSides[shown] : DOCK.tools[shown],
+    label: isSide ? TEXT.everyMessage : DOCK.tools[shown],
     keyHint: TOOL_KEYS[shown],
     isToggle: true,
     checked,

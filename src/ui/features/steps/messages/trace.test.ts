@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createCluster } from '../../../engine/index.ts';
-import type { Span, Trace } from '../../../model/cluster.ts';
+import { createCluster } from '../../../../engine/index.ts';
+import type { Span, Trace } from '../../../../model/cluster.ts';
 import { type OtlpSpan, toOtlp } from './otlp.ts';
-import { panned, rangeOf, rowsOf, sharesOf, zoomed } from './rows.ts';
+import { rowsOf, sharesOf } from './spans.ts';
 
 const span = (id: number, parent: number, start: number, end: number, more: Partial<Span> = {}): Span => ({
   id,
@@ -51,17 +51,6 @@ describe('rows', () => {
       { component: 'kubelet', waits: true, ms: 60 },
       { component: 'etcd', waits: false, ms: 10 },
     ]);
-  });
-
-  it('zoom and pan within the whole', () => {
-    const whole = rangeOf(rowsOf(SPANS, false));
-    expect(whole).toEqual({ from: 0, to: 160 });
-    const near = zoomed(whole, 0.5, whole, 150);
-    expect(near).toEqual({ from: 80, to: 160 });
-    expect(panned(near, 0.25, whole)).toEqual(near);
-    expect(panned(near, -0.25, whole)).toEqual({ from: 60, to: 140 });
-    expect(zoomed(near, 100, whole)).toEqual(whole);
-    expect(rangeOf([])).toEqual({ from: 0, to: 1 });
   });
 });
 

@@ -1,7 +1,7 @@
-import type { Span, Trace } from '../../../model/cluster.ts';
-import { componentOf, hostOf } from '../../../model/machines/address.ts';
-import { say } from '../../../words/index.ts';
-import { nameOf } from './rows.ts';
+import type { Span, Trace } from '../../../../model/cluster.ts';
+import { componentOf, hostOf } from '../../../../model/machines/address.ts';
+import { say } from '../../../../words/index.ts';
+import { nameOf } from './spans.ts';
 
 /**
  * A trace as OpenTelemetry's OTLP/JSON writes it (opentelemetry-proto `ExportTraceServiceRequest`): ids in hex, 64-bit

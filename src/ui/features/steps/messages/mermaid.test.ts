@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createCluster } from '../../../engine/index.ts';
-import type { Span, Trace } from '../../../model/cluster.ts';
+import { createCluster } from '../../../../engine/index.ts';
+import type { Span, Trace } from '../../../../model/cluster.ts';
 import { toMermaid } from './mermaid.ts';
 
 function traceOfPod(): Trace {

@@ -1,7 +1,7 @@
 /** Other programs read an exported trace, so it may only gain fields. */
 import { expect, it } from 'vitest';
-import { createCluster } from '../../../engine/index.ts';
-import { fieldsLost, sample } from '../../../server/test-released.ts';
+import { createCluster } from '../../../../engine/index.ts';
+import { fieldsLost, sample } from '../../../../server/test-released.ts';
 import { toMermaid } from './mermaid.ts';
 import { toOtlp } from './otlp.ts';
 

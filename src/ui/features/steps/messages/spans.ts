@@ -1,8 +1,8 @@
-import type { Span } from '../../../model/cluster.ts';
-import { groupBy } from '../../../model/lists.ts';
-import { componentOf } from '../../../model/machines/address.ts';
-import { durationText, inUnit } from '../../../words/duration.ts';
-import { say } from '../../../words/index.ts';
+import type { Span } from '../../../../model/cluster.ts';
+import { groupBy } from '../../../../model/lists.ts';
+import { componentOf } from '../../../../model/machines/address.ts';
+import { durationText, inUnit } from '../../../../words/duration.ts';
+import { say } from '../../../../words/index.ts';
 
 /** `0`, `3.2 ms`, `180 ms`, `4.1 s`. */
 export function lengthText(ms: number): string {
@@ -13,7 +13,7 @@ export function lengthText(ms: number): string {
 /** What a span is: of a message its label, of an act or a wait what it means. */
 export const nameOf = ({ name = '', fact }: Span): string => (fact === undefined ? name : say(fact));
 
-/** A span in the waterfall, below the one that it is part of. */
+/** A span, below the one that it is part of. */
 export interface Row {
   readonly span: Span;
   readonly depth: number;
@@ -37,31 +37,6 @@ export function rowsOf(spans: readonly Span[], pathOnly: boolean): readonly Row[
     for (const child of (children.get(span.id) ?? []).toReversed()) open.push({ span: child, depth: depth + 1 });
   }
   return rows;
-}
-
-/** A piece of virtual time that is looked at. */
-export interface Range {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** From the first beginning to the last end; never empty. */
-export function rangeOf(rows: readonly Row[]): Range {
-  const from = Math.min(...rows.map(({ span }) => span.start));
-  const to = Math.max(...rows.map(({ span }) => span.end));
-  return rows.length === 0 ? { from: 0, to: 1 } : { from, to: Math.max(to, from + 1) };
-}
-
-/** A range around the same middle (or a given one), that much longer, within the whole. */
-export function zoomed({ from, to }: Range, factor: number, whole: Range, around = (from + to) / 2): Range {
-  const length = Math.min(Math.max((to - from) * factor, 0.01), whole.to - whole.from);
-  const start = Math.min(Math.max(around - length / 2, whole.from), whole.to - length);
-  return { from: start, to: start + length };
-}
-
-/** Moved by a share of its own length, within the whole. */
-export function panned(range: Range, share: number, whole: Range): Range {
-  return zoomed(range, 1, whole, (range.from + range.to) / 2 + (range.to - range.from) * share);
 }
 
 /** How long the processes of a component worked, or waited, on the way. */
