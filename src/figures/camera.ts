@@ -26,6 +26,7 @@ import { combined, type Staging } from '../scene/kit/staging.ts';
 import { loadPicture } from '../scene/pictures.ts';
 import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { partNamed } from './architecture.ts';
+import { namesIn } from './captions.ts';
 import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';
 import { namesUsedBy } from './contents.ts';
@@ -71,6 +72,7 @@ interface Exposure extends Framing {
   readonly moment?: StoryMoment;
   readonly heldBack?: Focus['heldBack'];
   readonly chain?: Chain;
+  readonly steps?: FigureSight['steps'];
   readonly received: FigureSight['received'];
 }
 
@@ -123,7 +125,8 @@ export class Camera {
 
   draw(exposure: Exposure): FigureScene {
     const { view = '', names = [] } = parseViewAddress(this.#figure.view ?? '') ?? {};
-    const { look, moment, heldBack, chain } = exposure;
+    const { look, moment, heldBack } = exposure;
+    const chain = exposure.chain && { ...exposure.chain, isOnParts: this.#asksForNumbers };
     const { queries: _, ...scene } = withWords(this.#rewording, () => {
       const own = this.#scene(view, names, exposure, { ...this.#focus, step: moment?.step, heldBack, chain });
       const { situation: said, boxes } = own;
@@ -135,6 +138,12 @@ export class Camera {
     const firstKeys = scene.boxes.flatMap(({ id }) => (this.#firstKeys.has(id) ? id : []));
     const boxes = ['', 'idea/NAME', 'architecture'].includes(view) ? scene.boxes.map(this.#described) : scene.boxes;
     return this.highlighted({ ...scene, firstKeys, boxes: [...boxes, ...flight] }, look);
+  }
+
+  /** Released figures may point at the numbers that the steps had on the map, or at their cards and trails. */
+  get #asksForNumbers(): boolean {
+    const { look, captions } = this.#figure;
+    return [...look, ...captions.flatMap(namesIn)].some((name) => /^(number|card|trail)\/\d/.test(name));
   }
 
   /** The scene with outlines around these names, and around no others. */
@@ -212,7 +221,7 @@ export class Camera {
       return answered((state, own) => pictureScene(picture, state, own, framing), watched, about, size);
     }
     if (view === '') {
-      const sight = this.#sight(received);
+      const sight = { ...this.#sight(received), steps: exposure.steps };
       const planning = { plan: this.plan ?? exposure.plan, isFinal: exposure.plan !== undefined && !isMeasuring };
       // Cards that no build has measured fill the room that the page has kept for them.
       const isEstimated = !this.#map.hasMap && exposure.plan === undefined && !isMeasuring;

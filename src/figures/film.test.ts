@@ -58,6 +58,28 @@ it.each(
   expect(moves.filter((pixels) => pixels > 1 && pixels < 4).length / moves.length).toBeGreaterThan(0.9);
 });
 
+it('numbers stand on the map only in a figure that points at one', () => {
+  const numbersIn = (more: string): Box[] =>
+    filmOf(`view: idea/cluster\nrun: kubectl scale deploy/shop --replicas=4\n${more}`)
+      .frames.flatMap(({ scene }) => scene.boxes)
+      .filter(({ id }) => id.startsWith('number/'));
+  expect(numbersIn('')).toEqual([]);
+  expect(numbersIn('look: [number/1]')).not.toEqual([]);
+});
+
+it.each(['wide', 'narrow'] as const)('the part steps tells the loss of a node, %s', (layout) => {
+  const { frames } = filmOf(
+    'show: [steps]\ntraffic: 6/s\nrun: [{ unplug: $node }]',
+    layout,
+  );
+  const labelsOf = ({ scene }: Film['frames'][number]): string => scene.boxes.map(({ label }) => label).join('\n');
+  expect(frames.map(labelsOf).find((labels) => labels.includes('grace-period'))).not.toContain('NotReady');
+  expect(labelsOf(frames.at(-1)!)).toMatch(
+    /grace-period=50s\nNode controller marks kind-worker\d? NotReady.*tolerationSeconds: 300.*Scheduler picks.*fails?\nAll are served again/s,
+  );
+  expect(flawsOf(frames.at(-1)!.scene)).toEqual([]);
+});
+
 it('the picture of the cluster shows who acts, step by step', () => {
   const { frames } = filmOf('view: idea/cluster\nrun: kubectl scale deploy/shop --replicas=4');
   expect(frames.map(({ caption }) => caption).join('\n')).toMatch(/scheduler.*worker/i);

@@ -12,6 +12,7 @@ import { beatText } from '../words/index.ts';
 import { hiddenIn } from './architecture.ts';
 import { Camera, type Framing } from './camera.ts';
 import { Captions } from './captions.ts';
+import { ListedSteps } from './listed-steps.ts';
 import { Legibility } from './legibility.ts';
 import { touchesIn } from './live/touches.ts';
 import { examinedForFigure, narrationOf, sentenceOf } from './narration.ts';
@@ -79,6 +80,7 @@ export class Recorder {
   readonly #isPicture: boolean;
   /** A map with the components tells no steps, but ends on their chain too. */
   readonly #chained: Story | undefined;
+  readonly #listed: ListedSteps | undefined;
   readonly #requests = new RequestLog();
   readonly #beadIds = new Set<string>();
   readonly #said = new Set<string>();
@@ -100,6 +102,7 @@ export class Recorder {
     this.story = isTold(view, show) ? new Story(figure.told, hiddenIn(figure)) : undefined;
     const hasComponents = (view === undefined || view === 'map') && figure.layers?.includes('components');
     this.#chained = this.story ?? (hasComponents ? new Story() : undefined);
+    this.#listed = show.includes('steps') ? new ListedSteps() : undefined;
     this.lastStepAt = watched.cluster.now;
     this.changedAt = watched.cluster.now;
     this.captions = new Captions(figure, watch);
@@ -138,6 +141,7 @@ export class Recorder {
     const { cluster } = this.#watched;
     if (!isSleep) this.captions.noteAct();
     this.#chained?.foresee(cluster);
+    if (!isSleep) this.#listed?.foresee(cluster);
     if (!this.#isPicture) return;
     this.lastStepAt = cluster.now;
     this.#hasChanged = true;
@@ -291,6 +295,7 @@ export class Recorder {
       moment: this.#moment,
       heldBack: this.story?.heldBackAt(cluster.now),
       chain,
+      steps: this.#listed && { ...this.#listed.at(cluster.now), requests: this.#watched.state.record.requests },
       received: this.#requests.received,
     };
     const { live, ...scene } = this.camera.draw(exposure);

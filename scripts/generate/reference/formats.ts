@@ -117,6 +117,7 @@ const PARTS: Readonly<Record<string, string>> = {
   events: 'The newest events.',
   clock: 'The time in the cluster.',
   counter: 'The counter by itself.',
+  steps: 'The main steps so far, the waits between them with their settings, and how the users fared.',
   ...Object.fromEntries(COMPONENTS.map((name) => [name, 'The control plane, with that component.'])),
 };
 

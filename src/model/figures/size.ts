@@ -33,7 +33,7 @@ export interface FigureSize {
 }
 
 /** These take the whole width, below the other parts. */
-export const isStrip = (part: string): boolean => /^(output|terminal|logs|events)$/.test(part);
+export const isStrip = (part: string): boolean => /^(output|terminal|logs|events|steps)$/.test(part);
 
 export const stripHeight = (part: string): number => (part === 'terminal' ? 170 : 116);
 
@@ -103,6 +103,8 @@ export function hasOwnHeight(text: string): boolean {
 const MAP_HEIGHT = 360;
 const MAP_WIDTH = { wide: 680, narrow: 340 };
 const CARD_HEIGHT = 76;
+/** Until they have been measured, the steps have room for the loss of a node. */
+const STEPS_HEIGHT = { wide: 460, narrow: 620 };
 const PICTURE = { wide: { width: 960, height: 540 }, narrow: { width: 480, height: 660 } };
 const VIEW = { wide: { width: 680, height: 480 }, narrow: { width: 320, height: 560 } };
 
@@ -164,7 +166,7 @@ function roomFor(outline: Outline, layout: FigureLayout): { width: number; heigh
   const cardRows = Math.ceil(cards.length / (layout === 'wide' ? 2 : 1));
   const bands = [
     ...(isMap ? [MAP_HEIGHT] : Array<number>(cardRows).fill(CARD_HEIGHT)),
-    ...parts.filter(isStrip).map(stripHeight),
+    ...parts.filter(isStrip).map((part) => (part === 'steps' ? STEPS_HEIGHT[layout] : stripHeight(part))),
   ];
   return {
     width: isMap ? MAP_WIDTH[layout] : width,

@@ -22,7 +22,7 @@ const GAP = 20;
 /** A strip that has to be lower than usual keeps two lines. */
 const LEAST_STRIP = 64;
 /** These change all the time, so a change of them alone is not a step. */
-const RUNNING = /^(counter|clock|logs|events|(probe|HorizontalPodAutoscaler)\/.*)$/;
+const RUNNING = /^(counter|clock|logs|events|steps\/users|(probe|HorizontalPodAutoscaler)\/.*)$/;
 
 /** The room that is kept for a card, which may come later. */
 interface Slot {

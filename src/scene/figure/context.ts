@@ -1,5 +1,7 @@
 /** What the cards of a figure are drawn from, and what each of them returns. */
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Beat } from '../../model/protocol/story.ts';
+import type { RequestSpan } from '../../model/runs/run.ts';
 import type { PrintedLine } from '../../model/steps/printed-lines.ts';
 import type { Rect } from '../kit/geometry.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
@@ -20,6 +22,12 @@ export interface FigureSight {
   readonly printed: readonly PrintedLine[];
   /** Something is broken in it, so it matters how long things take. */
   readonly isTimed?: boolean;
+  /** The main steps, of which the first `count` have happened, and what has become of the users' requests. */
+  readonly steps?: {
+    readonly beats: readonly Beat[];
+    readonly count: number;
+    readonly requests: readonly RequestSpan[] | undefined;
+  };
   /** How many of the recent requests went to each pod, by its key. */
   readonly received: ReadonlyMap<string, number>;
 }

@@ -9,6 +9,7 @@ import type { Plan } from './plan.ts';
 export const PART_WORDS = [
   'map',
   ...['users', 'pods', 'nodes', 'zones', 'pod', 'probes', 'containers', 'output', 'logs', 'events', 'clock', 'counter'],
+  'steps',
   ...COMPONENTS,
 ];
 

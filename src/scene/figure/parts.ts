@@ -7,6 +7,7 @@ import { clockCard, counterCard } from './counts.ts';
 import { kindNamed, objectsNamed } from './kinds.ts';
 import { absentCard, objectCard } from './objects.ts';
 import { containerCards, lonePodCard, probeCards } from './one-pod.ts';
+import { stepsCard } from './steps.ts';
 import { stripCard } from './strips.ts';
 import { WORDS } from './text.ts';
 
@@ -39,6 +40,7 @@ function partOf(context: FigureContext, part: string): Omit<FigurePart, 'name'> 
   const { state } = sheet;
   const [word = '', wanted] = part.split('/');
   const pod = state.object<Pod>(context.pod ?? '');
+  if (part === 'steps') return { cards: [stepsCard(context)] };
   if (isStrip(part)) return { cards: [stripCard(context, part as 'output', pod)] };
   switch (word) {
     case 'counter':

@@ -93,6 +93,8 @@ export interface Chain {
   readonly links: readonly ChainLink[];
   /** The reader has asked for it, so the map makes room for the whole list. */
   readonly isOpened?: boolean;
+  /** Its numbers also stand on the parts of the map. Only a figure that names one of them asks for that. */
+  readonly isOnParts?: boolean;
   /** A press on a number leads back to its step. */
   readonly leadsBack?: boolean;
   /** The place of the step that the reader has gone back to. */

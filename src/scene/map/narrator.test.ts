@@ -110,6 +110,7 @@ function expectWholeChain(beats: readonly Beat[], watched: Watched): void {
     const scene = mapOf(watched, { chain: { links, isOpened: true, leadsBack: true } }, room);
     const listed = scene.boxes.filter(({ id }) => id.startsWith('chain/'));
     expect(listed.map(({ action }) => action)).toEqual(links.map(({ place }) => ({ do: 'go-to-step', place })));
+    expect(scene.boxes.filter(({ id }) => id.startsWith('number/'))).toEqual([]);
     expect(flawsOf(scene)).toEqual([]);
   }
 }

@@ -1,4 +1,4 @@
-/** A story that has ended: the list of its steps, and the same numbers on who has acted and on what has changed. */
+/** A story that has ended: the list of its steps. A figure may ask for the same numbers on the parts of the map. */
 
 import { groupBy } from '../../../model/lists.ts';
 import { BRAND, CANVAS, INK, SOFT } from '../../kit/colours.ts';
@@ -8,7 +8,6 @@ import type { Box } from '../../kit/scene.ts';
 import { around, box, type Drawing, shifted } from '../../kit/sheet/marks.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
-import { isFar } from '../../kit/staging.ts';
 import { type ChainList, INDENT, listsIn } from '../layout/chain.ts';
 import { LINE, TARGET } from '../measures.ts';
 import { clearOfText, textsOn } from './clear-of-text.ts';
@@ -18,14 +17,12 @@ import type { MapDrawing } from './shared.ts';
 const BELOW = 10;
 const PITCH = 2 * NUMBER_RADIUS + 2;
 
-/** Where the list has no room, the numbers stand alone, except on the wall. `strip` lies below the layout. */
+/** A list that has no room is left out. `strip` lies below the layout. */
 export function addChain(map: MapDrawing, corner: Rect, strip: ChainList | undefined): void {
   const { sheet, contents, layout } = map;
   const { chain } = sheet.focus;
   if (chain === undefined || !(strip || (contents.parts.has('chain') && layout.plane))) return;
   const list = strip ?? listsIn(chain.links, corner)[0];
-  // Nobody in a room can point at a number to learn what it stands for.
-  if (list === undefined && isFar(sheet.focus)) return;
   // Below a narrow map lies the control plane, which scrolls. The stage is then moved to the strip instead.
   const isPinned = strip !== undefined && (layout.plane === undefined || layout.side === 'plane');
   const options = { isPinned, isActive: strip !== undefined && !isPinned };
@@ -45,7 +42,7 @@ export function addChain(map: MapDrawing, corner: Rect, strip: ChainList | undef
       label: labelOf(whole),
     });
   }
-  addNumbers(map, chain);
+  if (chain.isOnParts) addNumbers(map, chain);
 }
 
 const labelOf = ({ number, who, what }: ChainLink): string =>

@@ -232,6 +232,6 @@ it.each([
   const seen = boxes.map(({ id, marks }) =>
     [id, ...marks.map((mark) => (mark.type === 'text' ? mark.text : ''))].join(' '),
   );
-  const numbers = chain?.links.map(({ number }) => new RegExp(`^number/${number}/`)) ?? [];
+  const numbers = chain?.links.map(({ number }) => new RegExp(`^chain/${number} `)) ?? [];
   for (const pattern of [...wanted, ...numbers]) expect(seen).toContainEqual(expect.stringMatching(pattern));
 });

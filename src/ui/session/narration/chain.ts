@@ -1,4 +1,4 @@
-/** "How it happened": the steps of a story that has ended. Steps lists them, and a lesson or the wall numbers them on the map. */
+/** "How it happened": the steps of a story that has ended. Steps shows them, and a lesson or the wall lists them beside the map. */
 import { createStore } from 'zustand/vanilla';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { showsStep } from '../../../model/shown-parts.ts';
@@ -62,7 +62,7 @@ export function goToStep(session: Session, place: number): void {
   }
 }
 
-/** The same from a number on the map, which stays in sight. */
+/** The same from the list on the map, which stays in sight. */
 export function goBackToStep(session: Session, place: number): void {
   if (session.direction.getState().stop === undefined)
     chainStore(session).setState({ opened: session.story.getState().story?.id });
