@@ -25,6 +25,14 @@ test('a story ends on its steps, which light their places and lead back to their
   await steps.nth(4).press('Enter');
   await expect(storyPlace(page, 5, /\d+/)).toBeVisible();
 
+  await button(page, say('dock-steps.sides.messages')).click();
+  const messages = page.getByRole('listbox', { name: say('every-message.help') }).getByRole('option');
+  await expect(messages.first()).toContainText(say('cluster/names.titles.user'));
+  await page.getByRole('searchbox', { name: say('every-message.find') }).fill('binding');
+  await expect(messages.first()).toContainText(/POST pods.*binding/);
+  await messages.first().hover();
+  await expect(page.locator('[data-trail] rect').first()).toBeVisible();
+
   await button(page, say('dock.close')).click();
   await expect(steps).toHaveCount(0);
   await expect(page.locator('[data-trail]')).toHaveCount(0);

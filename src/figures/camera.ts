@@ -26,7 +26,6 @@ import { combined, type Staging } from '../scene/kit/staging.ts';
 import { loadPicture } from '../scene/pictures.ts';
 import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
 import { partNamed } from './architecture.ts';
-import { namesIn } from './captions.ts';
 import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';
 import { namesUsedBy } from './contents.ts';
@@ -143,7 +142,7 @@ export class Camera {
   /** Released figures may point at the numbers that the steps had on the map, or at their cards and trails. */
   get #asksForNumbers(): boolean {
     const { look, captions } = this.#figure;
-    return [...look, ...captions.flatMap(namesIn)].some((name) => /^(number|card|trail)\/\d/.test(name));
+    return [...look, ...captions.flatMap((caption) => caption.look ?? [])].some((name) => /^(number|card|trail)\/\d/.test(name));
   }
 
   /** The scene with outlines around these names, and around no others. */

@@ -68,10 +68,7 @@ it('numbers stand on the map only in a figure that points at one', () => {
 });
 
 it.each(['wide', 'narrow'] as const)('the part steps tells the loss of a node, %s', (layout) => {
-  const { frames } = filmOf(
-    'show: [steps]\ntraffic: 6/s\nrun: [{ unplug: $node }]',
-    layout,
-  );
+  const { frames } = filmOf('show: [steps]\ntraffic: 6/s\nrun: [{ unplug: $node }]', layout);
   const labelsOf = ({ scene }: Film['frames'][number]): string => scene.boxes.map(({ label }) => label).join('\n');
   expect(frames.map(labelsOf).find((labels) => labels.includes('grace-period'))).not.toContain('NotReady');
   expect(labelsOf(frames.at(-1)!)).toMatch(

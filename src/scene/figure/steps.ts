@@ -1,8 +1,9 @@
 /** The part `steps`: how it happened, from top to bottom, because a figure is too narrow for moments side by side. */
 import { durationText } from '../../words/duration.ts';
 import { actorIcon } from '../kit/actor-icon.ts';
-import { BAD, FAINT, GOOD, INK, mix, NODE_BAR, ON_NODE_BAR, SOFT, SURFACE, WARN } from '../kit/colours.ts';
+import { BAD, FAINT, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../kit/colours.ts';
 import { type Point, point, type Rect, rect } from '../kit/geometry.ts';
+import { NODE_BAR, ON_NODE_BAR } from '../kit/sheet/colours.ts';
 import { around, box, type Drawing, icon, shifted } from '../kit/sheet/marks.ts';
 import type { TextOptions } from '../kit/sheet/type.ts';
 import { deedOf } from '../kit/steps/deeds.ts';
@@ -52,7 +53,11 @@ export function stepsCard({ sheet, steps }: FigureContext): Card {
     some.reduce((sum, row) => sum + row.drawAt(point(0, 0), width - indent).height, 0);
   const draw = (area: Rect): void => {
     if (rows.length === 0) {
-      const title = words(shifted(area, 0, LINE / 2), TEXT.sides.main, { width: area.width, colour: FAINT, align: 'start' });
+      const title = words(shifted(area, 0, LINE / 2), TEXT.sides.main, {
+        width: area.width,
+        colour: FAINT,
+        align: 'start',
+      });
       sheet.add('steps', title, { area, label: TEXT.sides.main });
       return;
     }
@@ -62,7 +67,10 @@ export function stepsCard({ sheet, steps }: FigureContext): Card {
     let { y } = area;
     for (const row of [...shown, ...legend]) {
       const { drawing, height } = row.drawAt(point(area.x + indent, y), area.width - indent);
-      sheet.add(`steps/${row.id}`, drawing, { area: rect(area.x + indent, y, area.width - indent, height), label: row.label });
+      sheet.add(`steps/${row.id}`, drawing, {
+        area: rect(area.x + indent, y, area.width - indent, height),
+        label: row.label,
+      });
       tops.push(y);
       y += height;
     }
@@ -86,7 +94,8 @@ function phrase(at: Point, width: number, bold: string | undefined, rest: string
   const lead = bold === undefined ? [] : words(at, bold, { ...options, isBold: true });
   const used = lead[0] ? lead[0].width * SLACK + 4 : 0;
   const beside = words(shifted(at, used), rest, { ...options, width: width - used });
-  if (rest === '' || (beside.length > 0 && beside[0]?.whole === undefined)) return { drawing: [lead, beside], height: LINE };
+  if (rest === '' || (beside.length > 0 && beside[0]?.whole === undefined))
+    return { drawing: [lead, beside], height: LINE };
   const below = words(shifted(at, 0, lead.length * LINE), rest, { ...options, lines: 3, grows: 'down' });
   return { drawing: [lead, below], height: (lead.length + below.length) * LINE };
 }
@@ -114,7 +123,12 @@ function waitRow({ ms, reason }: Wait, endsAt: number, place: number): Row {
     const ground = box(rect(x, y + AIR, width, heightSoFar() + 4 * AIR), { fill: mix(WARN, 8, SURFACE), radius: 10 });
     return { drawing: [ground, parts.map(({ drawing }) => drawing)], height: heightSoFar() + 6 * AIR };
   };
-  return { id: `wait/${place}`, at: endsAt - ms, label: [TEXT.wait, durationText(ms), why, ...settings].join(' '), drawAt };
+  return {
+    id: `wait/${place}`,
+    at: endsAt - ms,
+    label: [TEXT.wait, durationText(ms), why, ...settings].join(' '),
+    drawAt,
+  };
 }
 
 function legendRow({ from, label, isBad }: Fared, place: number): Row {

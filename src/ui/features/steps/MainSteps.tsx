@@ -7,6 +7,7 @@ import { settingText, waitText } from '../../../scene/kit/wait-text.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { ToolHeader } from '../../kit/ToolHeader.tsx';
 import { minuteText } from '../../kit/time.ts';
 import { useSize } from '../../kit/use-size.ts';
 import { useSession } from '../../session/context.ts';
@@ -21,6 +22,8 @@ import { useSteps } from './use-steps.ts';
 /** In rem: the heights of a step, and of the time above the steps of a moment. */
 const STEP_HEIGHT = 1.5;
 const TIME_HEIGHT = 1.25;
+/** In rem: a header that is narrower has no room for the legend. */
+const NARROW = 41;
 
 /** The steps of the last story, from left to right, with the waits between them and the users' fate below. */
 export function MainSteps(): ReactNode {
@@ -40,15 +43,26 @@ function Moments({ moments, beats, current }: ReturnType<typeof useSteps>): Reac
   const size = useSize(list);
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const most = Math.max(1, Math.floor(((size?.height ?? Number.POSITIVE_INFINITY) / rem - TIME_HEIGHT) / STEP_HEIGHT));
+  const isNarrow = size !== undefined && size.width < NARROW * rem;
+  // The map has no card for a controller, so this says why it has the icon of another.
+  const legend = beats.some(isInManager) && (
+    <div className={styles.legend}>
+      <p>
+        <ActorIcon name="controller-manager" />
+        {TEXT.inManager}
+      </p>
+    </div>
+  );
   return (
     <div className={styles.main}>
+      {!isNarrow && <ToolHeader>{legend}</ToolHeader>}
       <div className={styles.sheet}>
         <ol ref={list} className={styles.moments} aria-label={TEXT.sides.main}>
-          {moments.map(({ at, wait, steps }) => (
+          {moments.map(({ at, wait, steps }, i) => (
             <Fragment key={at}>
               {wait && <WaitCard {...wait} isPending={steps.length === 0} />}
               {steps.length > 0 && (
-                <li className={styles.moment}>
+                <li className={styles.moment} data-is-lone={steps.length === 1 && i < moments.length - 1}>
                   <time>{minuteText(at).replace(/^0/, '')}</time>
                   <ol style={{ '--rows': rowsFor(steps.length, most) } as CSSProperties}>
                     {steps.map((step) => (
@@ -61,6 +75,7 @@ function Moments({ moments, beats, current }: ReturnType<typeof useSteps>): Reac
           ))}
         </ol>
         <UsersBar moments={moments} beats={beats} columns={list} size={size} />
+        {isNarrow && legend}
       </div>
     </div>
   );
@@ -79,7 +94,7 @@ function WaitCard({ ms, reason, isPending }: Wait & { readonly isPending: boolea
       </b>{' '}
       {reason && <span>{waitText(reason)}</span>}{' '}
       {reason?.settings.map((setting) => (
-        <code key={setting.name}>{settingText(setting)}</code>
+        <code key={setting.name} data-is-flag={setting.name.startsWith('--')}>{settingText(setting)}</code>
       ))}
     </li>
   );

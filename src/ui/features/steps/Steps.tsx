@@ -1,5 +1,4 @@
 import { lazy, type ReactNode } from 'react';
-import { isInManager } from '../../../scene/kit/steps/moments.ts';
 import { TEXT } from '../../../scene/kit/steps/text.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { ToolHeader } from '../../kit/ToolHeader.tsx';
@@ -7,10 +6,8 @@ import { useSession } from '../../session/context.ts';
 import { arrange } from '../../session/dock.ts';
 import type { StepsSide } from '../../session/dock-state.ts';
 import { useView } from '../../session/selectors.ts';
-import { ActorIcon } from './ActorIcon.tsx';
 import { MainSteps } from './MainSteps.tsx';
 import styles from './Steps.module.css';
-import { useSteps } from './use-steps.ts';
 
 const SIDES = {
   main: MainSteps,
@@ -25,7 +22,6 @@ export default function Steps(): ReactNode {
   return (
     <div className={styles.steps}>
       <ToolHeader>
-        {side === 'main' && <Legend />}
         <fieldset className={styles.sides} aria-label={TEXT.detail}>
           {(Object.keys(SIDES) as StepsSide[]).map((steps) => (
             <button
@@ -44,19 +40,6 @@ export default function Steps(): ReactNode {
           <Shown />
         </Boundary>
       </div>
-    </div>
-  );
-}
-
-/** The map has no card for a controller, so this says why it has the icon of another. */
-function Legend(): ReactNode {
-  if (!useSteps().beats.some(isInManager)) return null;
-  return (
-    <div className={styles.legend}>
-      <p>
-        <ActorIcon name="controller-manager" />
-        {TEXT.inManager}
-      </p>
     </div>
   );
 }

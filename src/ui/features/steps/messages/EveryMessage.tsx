@@ -27,7 +27,7 @@ import { TEXT } from './text.ts';
 type Target = ObjectRef | number;
 
 /** In pixels: the header has room for the controls beside the switch between the sides. */
-const HEADER_WIDTH = 600;
+const HEADER_WIDTH = 500;
 
 /** The last story as a sequence diagram, or the trace of an object or a message. Without either it has all messages. */
 export default function EveryMessage(): ReactNode {
