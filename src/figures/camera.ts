@@ -142,7 +142,9 @@ export class Camera {
   /** Released figures may point at the numbers that the steps had on the map, or at their cards and trails. */
   get #asksForNumbers(): boolean {
     const { look, captions } = this.#figure;
-    return [...look, ...captions.flatMap((caption) => caption.look ?? [])].some((name) => /^(number|card|trail)\/\d/.test(name));
+    return [...look, ...captions.flatMap((caption) => caption.look ?? [])].some((name) =>
+      /^(number|card|trail)\/\d/.test(name),
+    );
   }
 
   /** The scene with outlines around these names, and around no others. */

@@ -94,7 +94,9 @@ function WaitCard({ ms, reason, isPending }: Wait & { readonly isPending: boolea
       </b>{' '}
       {reason && <span>{waitText(reason)}</span>}{' '}
       {reason?.settings.map((setting) => (
-        <code key={setting.name} data-is-flag={setting.name.startsWith('--')}>{settingText(setting)}</code>
+        <code key={setting.name} data-is-flag={setting.name.startsWith('--')}>
+          {settingText(setting)}
+        </code>
       ))}
     </li>
   );
