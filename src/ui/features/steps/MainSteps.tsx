@@ -84,6 +84,19 @@ function Moments({ moments, beats, current }: ReturnType<typeof useSteps>): Reac
 /** More steps than there are lines go into columns of equal length. */
 const rowsFor = (steps: number, most: number): number => Math.ceil(steps / Math.max(1, Math.ceil(steps / most)));
 
+/** A browser would break a name such as kind-worker at its hyphen. */
+const unbroken = (words: string): ReactNode =>
+  words.split(/(\w+-[\w-]+)/).map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: a word is its place.
+      <span key={i} className={styles.name}>
+        {piece}
+      </span>
+    ),
+  );
+
 function WaitCard({ ms, reason, isPending }: Wait & { readonly isPending: boolean }): ReactNode {
   return (
     <li className={styles.wait} data-is-pending={isPending}>
@@ -124,7 +137,7 @@ function StepLine({ place, beat, isCurrent }: Step & { readonly isCurrent: boole
       >
         <ActorIcon name={actorIcon(beat)} />
         <span>
-          {who && <b>{who}</b>} {what} {ms !== undefined && <i>{TEXT.lasts(durationText(ms))}</i>}
+          {who && <b>{who}</b>} {unbroken(what)} {ms !== undefined && <i>{TEXT.lasts(durationText(ms))}</i>}
         </span>
       </button>
     </li>

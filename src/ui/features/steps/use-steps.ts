@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { type Moment, momentsOf } from '../../../scene/kit/steps/moments.ts';
+import { type Moment, momentsOf, startOf } from '../../../scene/kit/steps/moments.ts';
 import { useSession } from '../../session/context.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { chainStore, isWithheld } from '../../session/narration/chain.ts';
@@ -16,6 +16,8 @@ export interface ToldSteps {
 }
 
 const NONE: readonly Beat[] = [];
+/** A step's messages set out a little before its deed. */
+const NEAR_MS = 500;
 
 /** The steps of the present story that have happened. They stay when the reader goes back to one of them. */
 export function useSteps(): ToldSteps {
@@ -27,7 +29,10 @@ export function useSteps(): ToldSteps {
   useView(({ staging }) => staging);
   // While the clock hurries to the result, steps happen without being told.
   const happened = useMirror('now', ({ now }) => story?.beats.filter(({ to }) => to < now).length ?? 0);
-  const now = { story: story?.id, count: Math.max(happened, (told?.beat ?? -1) + 1) };
+  // A step is told from the beginning of the wait before it, but is listed only when that is over.
+  const next = story?.beats[told?.beat ?? -1];
+  const isWaiting = useMirror('now', ({ now }) => next?.laterMs !== undefined && now < startOf(next) - NEAR_MS);
+  const now = { story: story?.id, count: Math.max(happened, (told?.beat ?? -1) + (isWaiting ? 0 : 1)) };
   const [furthest, setFurthest] = useState(now);
   if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
   const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
