@@ -58,7 +58,7 @@ export function UsersBar({ moments, beats, columns, size }: UsersBarProps): Reac
                   <path d={ICONS.users} />
                 </svg>
               )}
-              <time>{times}</time> {label}
+              <time>{times}</time> <span>{label}</span>
             </span>
           </li>
         );
