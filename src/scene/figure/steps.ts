@@ -11,9 +11,11 @@ import { momentsOf, type Step, startOf, type Wait } from '../kit/steps/moments.t
 import { TEXT } from '../kit/steps/text.ts';
 import { edgesOf, type Fared, faredBetween, placeOf } from '../kit/steps/users-bar.ts';
 import { settingText, waitText } from '../kit/wait-text.ts';
-import { INSET, LINE, SLACK, words } from './card.ts';
+import { INSET, LINE, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 
+/** A site's own bold font may be so much wider than the one that is measured. */
+const BOLD_SLACK = 1.16;
 const TILE = 26;
 const INDENT = TILE + 10;
 /** Above and below the text of a step, and twice that in a wait. */
@@ -92,7 +94,7 @@ const colourOf = (isBad: boolean): string => mix(isBad ? BAD : GOOD, 60, SURFACE
 function phrase(at: Point, width: number, bold: string | undefined, rest: string, style: Partial<TextOptions>): Drawn {
   const options = { width, align: 'start', colour: INK, ...style } as const;
   const lead = bold === undefined ? [] : words(at, bold, { ...options, isBold: true });
-  const used = lead[0] ? lead[0].width * SLACK + 4 : 0;
+  const used = lead[0] ? lead[0].width * BOLD_SLACK + 6 : 0;
   const beside = words(shifted(at, used), rest, { ...options, width: width - used });
   if (rest === '' || (beside.length > 0 && beside[0]?.whole === undefined))
     return { drawing: [lead, beside], height: LINE };

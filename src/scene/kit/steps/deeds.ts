@@ -58,6 +58,8 @@ function ofComponent(fact: BeatFact): string | undefined {
   switch (fact.say) {
     case 'set-made':
       return DEEDS.setsMade({ sets: 1 });
+    case 'sets-made':
+      return DEEDS.setsMade(fact);
     case 'set-scaled':
       return DEEDS.setScaled(fact);
     case 'autoscaler-scales':
