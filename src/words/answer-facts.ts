@@ -147,6 +147,8 @@ export interface AnswerFacts {
     /** All old pods were gone before the first new one was made. */
     isAtOnce: boolean;
     isRecreate: boolean;
+    /** No pod was ready before, so the rollout has taken nothing away. */
+    isRescue?: true;
     /** Some pods had the new template already. */
     isResumed?: true;
     /** The names of a StatefulSet's, in the order of their replacement. */

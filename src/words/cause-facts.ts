@@ -103,7 +103,7 @@ export interface CauseFacts {
   'pod-outdated': { pod: string };
   'name-taken': { app: string; pod: string };
   'pod-stuck': { app: string; minutes: number };
-  'pods-start': { app: string; isPod?: true };
+  'pods-start': { app: string; isPod?: true; isOne?: true };
   'change-awaited': { app: string };
   'pods-refused': { app: string; message: string };
   'quota-reached': { app: string; quota: string; what: string; requested: string; used: string; limit: string };
@@ -136,12 +136,13 @@ export interface CauseFacts {
   'password-differs': { differs: 'not' | 'line_break' | 'base64' };
 
   /** `near` is a workload that may have been meant, with its labels. */
-  'selector-matches-none': { service: string; selector: string; near?: string; labels?: string };
+  'selector-matches-none': { service: string; selector: string; near?: string; labels?: string; isOne?: true };
   'scaled-to-zero': { app: string; service: string; isDaemonSet: boolean };
   'service-without-endpoints': { service: string };
   'service-without-selector': { service: string };
   'other-name-server': { app: string; servers: string; clusterDns: string };
   'dns-service-missing': object;
+  'cluster-dns-differs': { node: string; address: string; clusterDns: string };
   'port-name-missing': { service: string; port: string };
   /** `pod` is named if other pods of the Service do listen there. */
   'port-closed': {
@@ -194,6 +195,8 @@ export interface CauseFacts {
   'called-service-missing': { service: string };
   'no-route': { machine: string; address: string };
 
+  'mount-unmatched': { name: string; hasClaimTemplates: boolean };
+  'manifest-refused': { node: string; file: string };
   'version-not-served': { kind: string; version: string; served: string };
 
   'log-says': { line: string };
@@ -244,6 +247,7 @@ export interface CauseFacts {
   'command-has': { field: string; value: string };
   'command-unsplit': { field: string };
   'args-replace-command': object;
+  'flag-in-command': { flag: string };
   'command-ends': { command: string; isOwn: boolean };
   'exists-elsewhere': { namespace: string };
   /** `holder` is a ConfigMap, a Secret or a Service of the type ExternalName. */

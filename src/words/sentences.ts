@@ -70,7 +70,12 @@ export function sentencesIn(
     },
     'pods-run': (fact) => text['pods-run']({ ...fact, isPartly: fact.runtimes < fact.nodes }),
 
-    'object-refused': (_, { message }) => text['object-refused']({ kind: unknownKindIn(message), message }),
+    'object-refused': (_, { message }) =>
+      text['object-refused']({
+        kind: unknownKindIn(message),
+        message,
+        isUnread: /^error (parsing|validating) /.test(message),
+      }),
     'rules-old': withNodes(text['rules-old']),
     'job-given-up': ({ reason }) => jobFailure(reason),
     'autoscaler-cannot': (_, { because }) => text['autoscaler-cannot'][because](),

@@ -1,5 +1,6 @@
 import { groupBy, sum } from '../../../model/lists.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
+import { roleOf } from '../../../words/answer-traits.ts';
 import type { AnswerFact, FindingFact } from '../../../words/facts.ts';
 import { truthOf } from './conditions.ts';
 import { clausesOfConfiguration } from './configuration.ts';
@@ -187,12 +188,18 @@ const SAID_BY: Readonly<Partial<Record<FindingFact['say'], AnswerFact['say']>>> 
   'rollout-paused': 'rollout-withheld',
 };
 
+/** The diagnosis keeps these for a while after a container has started again. */
+const OF_RESTARTS: readonly FindingFact['say'][] = ['probe-fails', 'container-exits', 'container-out-of-memory'];
+
 /** Leaves out what another clause says better. */
 function withoutRepeats(clauses: readonly Clause[]): Clause[] {
   const has = (test: (fact: AnswerFact, other: Clause) => boolean): boolean =>
     clauses.some((one) => test(one.fact, one));
   const isHeld = (key: string | undefined): boolean =>
     has(({ say }, { objects, isPassing }) => say === 'rollout-held' && objects[0] === key && !isPassing);
+  const hasRecovered = (key: string | undefined): boolean =>
+    has(({ say }, { objects }) => say === 'containers-restarted' && objects[0] === key) &&
+    !has((other, { objects }) => roleOf(other) === 'trouble' && objects[0] === key);
   return clauses.filter(({ fact, objects: [key] }) => {
     switch (fact.say) {
       case 'control-missing':
@@ -209,6 +216,7 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
             (other.say === 'eviction-averted' || other.say === 'absence-unnoticed') && objects[0] === key,
         );
       case 'reason':
+        if (OF_RESTARTS.includes(fact.finding.say) && hasRecovered(key)) return false;
         return !has(({ say }) => SAID_BY[fact.finding.say] === say);
       case 'rollout-withheld':
       case 'rollout-partial':

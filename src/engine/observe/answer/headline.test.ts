@@ -65,6 +65,23 @@ const QUICK: readonly Case[] = [
     wrong: /no-such-tag/,
   },
   {
+    ask: 'a rollout that has removed all pods is undone',
+    on: 'shop',
+    given: [
+      `kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`,
+      BAD_IMAGE,
+    ],
+    steps: ['kubectl rollout undo deployment/web'],
+    headline: /^That fixes it\. The earlier ReplicaSet takes over with 3 ready pods\.$/,
+  },
+  {
+    ask: 'a restart ends the failure of a liveness probe',
+    on: 'probed',
+    steps: ['kubectl exec $POD -- rm /usr/share/nginx/html/index.html'],
+    headline: /restarts the container in the same pod/,
+    wrong: NOTHING,
+  },
+  {
     ask: 'etcd is slow',
     on: 'web',
     steps: [fault('etcd-slow-disk', 'etcd@kind-control-plane', { fsyncMs: 3_000 })],
@@ -103,6 +120,12 @@ const QUICK: readonly Case[] = [
 ];
 
 const FURTHER: readonly Case[] = [
+  {
+    ask: 'a stray pod with the Service’s label listens on another port',
+    on: 'web',
+    steps: ['kubectl run cache --image=redis:7 -l app=web'],
+    headline: /^Some connections to web fail: the selected pod cache listens on port 6379/,
+  },
   {
     ask: 'a node dies after a bad rollout',
     on: 'shop',

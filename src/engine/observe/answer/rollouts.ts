@@ -66,6 +66,7 @@ export function rolloutOf(
     who: isDeployment ? 'deployment-controller' : first.who,
     set: isDeployment && isNew ? 'new' : isDeployment && isReused ? 'old' : 'none',
     ...(isResumed && { isResumed }),
+    ...(!app.before.some(isReady) && { isRescue: true }),
     tookMs: (ready ?? first).at - (app.writes[0] ?? first).at,
     fewestReady: fewestReadyIn(app),
     isAtOnce: dropped.every(({ at }) => at <= first.at) && fewestReadyIn(app) === 0,

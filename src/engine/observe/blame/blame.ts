@@ -35,7 +35,8 @@ const NOTICEABLE = 0.5;
 export function* blameIn(present: Replayable, diagnosis: FullDiagnosis): Generator<void, FullBlame> {
   if (present.journal.isTooLarge) return { blame: { ...NO_BLAME, isSkipped: true }, repairs: new Map() };
   yield;
-  const findings = diagnosis.findings.filter(({ harm }) => harm !== 'starts');
+  // The change that has broken an outdated pod has been corrected since.
+  const findings = diagnosis.findings.filter(({ harm, fact }) => harm !== 'starts' && fact.say !== 'pod-outdated');
   const steps = stepsIn(present.kernel, present.journal.past);
   const replays = new Replays(present, steps, trafficFor(findings));
   const entrances = present.users().flatMap(({ service, route }) => [service ?? '', route ?? '']);

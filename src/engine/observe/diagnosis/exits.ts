@@ -218,7 +218,8 @@ function ofProgram(run: ContainerRun, { line }: Complaint): FindingFact | undefi
   if (run.row.reason !== 'StartError' || program === undefined || !line.startsWith('exec: ')) return undefined;
   const field = run.spec.command?.length ? 'command' : 'args';
   if (/\s/.test(program)) return { say: 'command-unsplit', field };
-  if (field === 'args' && program.startsWith('-')) return { say: 'args-replace-command' };
+  if (program.startsWith('-'))
+    return field === 'args' ? { say: 'args-replace-command' } : { say: 'flag-in-command', flag: program };
   return { say: 'command-has', field, value: program };
 }
 

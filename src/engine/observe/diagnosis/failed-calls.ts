@@ -8,6 +8,7 @@ import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { says } from '../../../model/says.ts';
 import type { Failure, SlowedBy } from '../../../model/views/users.ts';
 import { timeOf } from '../../api/time.ts';
+import type { KubeletState } from '../../components/kubelet/state.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import type { CallGraph } from './call-graph.ts';
 import {
@@ -46,6 +47,7 @@ export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readon
   const { service, failure } = call;
   const direct =
     ofNameServer(exam, call) ??
+    ofKubeletsNameServer(exam, call) ??
     ofEditedRules(exam, [service, CLUSTER_DNS], nodes) ??
     (failure && ofObstacle(evidence, call, failure, nodes));
   if (direct) return [direct];
@@ -75,6 +77,18 @@ function ofNameServer(exam: Examination, { from, failure }: FailedCall): Cause |
     subject: from,
     fact: { say: 'other-name-server', app: titleOf(from), servers: servers.join(', '), clusterDns },
   };
+}
+
+/** A look-up has gone to an address that a kubelet gives its pods in the place of that of the cluster's DNS. */
+function ofKubeletsNameServer(exam: Examination, { failure }: FailedCall): Cause | undefined {
+  const clusterDns = exam.object<Service>(CLUSTER_DNS)?.spec.clusterIP;
+  const [address] = failure && 'address' in failure ? failure.address.split(':') : [];
+  if (!clusterDns || address === undefined || address === clusterDns) return undefined;
+  const node = [...exam.kernel.machines.keys()].find((name) =>
+    exam.kernel.state<KubeletState>(`kubelet@${name}`)?.config.clusterDNS?.includes(address),
+  );
+  if (node === undefined) return undefined;
+  return { subject: `kubelet@${node}`, fact: { say: 'cluster-dns-differs', node, address, clusterDns } };
 }
 
 function ofObstacle(

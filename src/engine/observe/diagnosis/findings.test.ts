@@ -251,7 +251,7 @@ describe('the apps', () => {
 
   it('lead from a Service to the app of its name, not to a label that looks more alike', () => {
     const text = app('shop', 'image: nginx') + app('stock', 'image: nginx') + service('shop', 'app: store');
-    expect(seenIn(30, text)[0]?.[2]).toContain('The pods of Deployment shop have app=shop.');
+    expect(seenIn(30, text)[0]?.[2]).toContain('The pod of Deployment shop has app=shop.');
   });
 
   it('name what stops the newest version, not the fault that it has fixed', () => {

@@ -22,7 +22,7 @@ import {
 } from './components.ts';
 import type { Examination } from './examination.ts';
 import { causeOfFault, faultBetween, JUST_HEALED } from './faults.ts';
-import { quoteOfContainer } from './logs.ts';
+import { quoteOfContainer, refusedManifestsOn } from './logs.ts';
 import { whyAgentIsDown, whyMachineIsDown } from './machines.ts';
 
 export const observeInfrastructure = (exam: Examination): Observation[] => [
@@ -108,6 +108,13 @@ function unexplained(exam: Examination, fact: HealthLine['fact']): Cause {
   return { subject, fact, details, isInfrastructure: true, isUnknown: true };
 }
 
+const ofRefusedManifests = ({ kernel }: Examination, node: string): Cause[] =>
+  [...refusedManifestsOn(kernel, node)].map(([path, message]) => ({
+    subject: `kubelet@${node}`,
+    fact: { say: 'manifest-refused', node, file: path.slice(path.lastIndexOf('/') + 1) },
+    details: [{ say: 'kubernetes-says', message }],
+  }));
+
 function ofMachine(exam: Examination, { name, config, ran }: Machine): Observation[] {
   const { role, isRemoved } = config as MachineConfig;
   const isNode = exam.object(keyOf('Node', '', name)) !== undefined;
@@ -125,6 +132,8 @@ function ofMachine(exam: Examination, { name, config, ran }: Machine): Observati
     whyUntrusted(exam, `apiserver@${name}`),
     ...components.map((one) => whyProcessIsDown(exam, `${one}@${name}`)),
   ];
+  // A component that is down for a mistake in its manifest has a cause of its own.
+  if (!causes.some(Boolean)) causes.push(...ofRefusedManifests(exam, name));
   const observations = causes.flatMap((cause): Observation | [] => (cause ? { cause, harm: 'waits' } : []));
   const old = isNode && !exam.hasStopped('writes') ? whyRulesAreOld(exam, name) : undefined;
   if (old === undefined) return observations;

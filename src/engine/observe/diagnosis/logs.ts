@@ -4,6 +4,7 @@ import type { FindingFact } from '../../../words/facts.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import type { Container, ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { ADMINISTERED } from '../../os/node/administration.ts';
 import { readJournal } from '../../os/node/journal.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 
@@ -77,6 +78,19 @@ export function quoteOfKubelet(kernel: Kernel, node: string, since: number): Fin
   return quoted(
     entries.findLast(({ unit, at, text }) => unit.startsWith('kubelet') && at >= since && isError(text))?.text,
   );
+}
+
+/** The files that a node's kubelet has refused as static pods, unless they have been changed or removed since. */
+export function refusedManifestsOn(kernel: Kernel, node: string): Map<string, string> {
+  const files = kernel.state<ContainerdState>(`containerd@${node}`)?.files;
+  const refused = new Map<string, string>();
+  if (!files?.has(ADMINISTERED)) return refused;
+  for (const { at, text } of readJournal(files)) {
+    const [, why, path = ''] = /"Could not process manifest file" err=(".*") path="(.*)"$/.exec(text) ?? [];
+    const file = why === undefined ? undefined : files.get(path);
+    if (why && file && !file.isRemoved && (file.at ?? 0) <= at) refused.set(path, shortened(JSON.parse(why)));
+  }
+  return refused;
 }
 
 function quoted(text: string | undefined): FindingFact[] {

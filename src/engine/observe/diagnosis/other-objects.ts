@@ -38,10 +38,20 @@ function ofOperator(exam: Examination, view: OperatorView): Observation[] {
 }
 
 export function observeRefusals({ kernel }: Examination, dismissedAt: number | undefined): Observation[] {
-  const [fact, ...details] = refusedObjects(kernel, dismissedAt).map(factOfRefusal);
+  const messages = refusedObjects(kernel, dismissedAt);
+  const [fact, ...others] = messages.map(factOfRefusal);
   if (fact === undefined) return [];
-  const symptom = { of: MANIFEST, fact: { say: 'objects-refused', count: details.length + 1 } } as const;
+  const symptom = { of: MANIFEST, fact: { say: 'objects-refused', count: messages.length } } as const;
+  const details = [...messages.slice(0, 1).flatMap(hintFor), ...others];
   return [{ symptom, harm: 'waits', cause: { subject: MANIFEST, fact, details } }];
+}
+
+/** Kubernetes says that a mount's name was not found, but not where it has looked. */
+function hintFor(message: string): FindingFact[] {
+  const [, name] = /volumeMounts\[\d+\]\.name: Not found: "([^"]*)"/.exec(message) ?? [];
+  return name === undefined
+    ? []
+    : [{ say: 'mount-unmatched', name, hasClaimTemplates: /^(The )?StatefulSet/.test(message) }];
 }
 
 function factOfRefusal(message: string): FindingFact {

@@ -1,5 +1,5 @@
 /** Why a Service's selector matches no pod, and which workload it may be meant for. */
-import type { Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import type { Deployment, Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Labels, matchesAll } from '../../../model/api/selectors.ts';
 import { workloadsIn } from '../../../model/apps/app-map.ts';
@@ -36,10 +36,11 @@ export function whyNoPodIsSelected(exam: Examination, service: Service): Cause |
   const near = nearestTo(exam, service);
   if (near === undefined) return { subject, fact };
   const shared = Object.entries(labelsOf(near)).filter(([key]) => key in selector);
+  const isOne = (near as Deployment).spec.replicas === 1;
   const labels = Object.fromEntries(shared.length > 0 ? shared : Object.entries(labelsOf(near)));
   return {
     subject,
-    fact: { ...fact, near: titleOf(keyIn(near)), labels: labelsText(labels) },
+    fact: { ...fact, near: titleOf(keyIn(near)), labels: labelsText(labels), ...(isOne && { isOne }) },
     repairs: near.metadata.namespace === namespace ? [selecting(service, labels)] : [],
   };
 }

@@ -9,9 +9,9 @@ import { kindsWhere, traitsOf } from '../../../model/objects/kinds.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import type { Harm } from '../../../model/protocol/diagnosis.ts';
 import { says } from '../../../model/says.ts';
-import type { Fact } from '../../../words/facts.ts';
+import type { Fact, FindingFact } from '../../../words/facts.ts';
 import { whyPodsAreMissing } from './admission.ts';
-import { type Cause, idOf, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
+import { type Cause, idOf, nameOf, type Observation, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { whyPodFails } from './pods.ts';
 import { deleting, inTurn, replicaSetsOf, resuming, rollingBack } from './repairs.ts';
@@ -154,7 +154,13 @@ function whyShort(exam: Examination, workload: KubernetesObject, versions: reado
   if (causes.length > 0) return causes;
   if (workload.kind === 'Deployment' && (workload as Deployment).spec.paused && suspects.length === 0)
     return [{ subject, fact: { say: 'rollout-paused', app }, repairs: [resuming(workload)] }];
-  return [{ subject, fact: { say: 'pods-start', app, ...(workload.kind === 'Pod' && { isPod: true }) } }];
+  const isOne = wantedBy(workload as Counted) === 1;
+  return [
+    {
+      subject,
+      fact: { say: 'pods-start', app, ...(workload.kind === 'Pod' && { isPod: true }), ...(isOne && { isOne }) },
+    },
+  ];
 }
 
 /** Empty unless machines or components alone keep the old pods of a rollout from being enough. */
@@ -217,5 +223,13 @@ function withRollback(exam: Examination, workload: KubernetesObject, cause: Caus
   const { updateRevision } = (workload as StatefulSet).status ?? {};
   if (pod.metadata.labels?.['controller-revision-hash'] === updateRevision)
     return { ...cause, repairs: repairs.map((repair) => inTurn([repair, deleting(pod)])) };
-  return { ...withDetails(cause, { say: 'pod-outdated', pod: pod.metadata.name }), repairs: [deleting(pod)] };
+  // The mistake may be in this pod alone by now.
+  const own = 'app' in cause.fact ? { ...cause.fact, app: titleOf(keyIn(pod)) } : cause.fact;
+  return {
+    subject: keyIn(workload),
+    through: cause.through,
+    fact: { say: 'pod-outdated', pod: pod.metadata.name },
+    details: [own as FindingFact, ...(cause.details ?? [])],
+    repairs: [deleting(pod)],
+  };
 }

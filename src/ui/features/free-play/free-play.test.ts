@@ -54,7 +54,7 @@ it('everything that Add offers runs, also twice', () => {
   expect(pods().filter((pod) => !['running', 'succeeded'].includes(podState(pod).look))).toEqual([]);
   expect(pods()).toHaveLength(3 + 2 + 1 + 1 + 3 + 1);
   expect(trouble()).toBeUndefined();
-  expect(calmOf(cluster.diagnosis()).lead).toBe('All 6 of your workloads are in the desired state.');
+  expect(calmOf(cluster.diagnosis()).lead).toBe('All 6 of your apps run as you asked.');
 });
 
 it('the web app with a database answers its users', () => {
