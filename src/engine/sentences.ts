@@ -1,10 +1,10 @@
+import { type Chosen, paragraphFrom, partsOf } from '../model/answers/parts.ts';
 import type * as model from '../model/cluster.ts';
 import type * as answers from '../model/protocol/answer.ts';
 import * as diagnosis from '../model/protocol/diagnosis.ts';
-import { type Chosen, type ClauseWords, paragraphFrom, partsOf } from '../words/answer-parts.ts';
 import { answerWordsIn } from '../words/answers.ts';
 import { NO_TRANSLATION } from '../words/catalogue.ts';
-import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
+import type { ClauseWords, Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
 import { type FindingWords, findingWordsIn } from '../words/findings.ts';
 import { languageOf } from '../words/language.ts';
 

@@ -257,3 +257,15 @@ export interface AnswerFacts {
 }
 
 export type AnswerFact = OneOf<AnswerFacts>;
+
+/** What the words need of a clause of src/model/protocol/answer.ts. */
+export interface Sayable {
+  readonly fact: AnswerFact;
+  readonly weight: Weight;
+  readonly isPassing?: true;
+  readonly isOverdue?: true;
+  /** It is said in its shortest wording. */
+  readonly isBrief?: true;
+}
+
+export type ClauseWords = (clause: Sayable) => string;

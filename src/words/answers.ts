@@ -1,8 +1,7 @@
 /** The sentences of an answer. They are loaded with the first answer. */
 
 import english from '../languages/en/cluster/answers.json';
-import type { AnswerFact, AnswerFacts, RequestCause } from './answer-facts.ts';
-import type { ClauseWords } from './answer-parts.ts';
+import type { AnswerFact, AnswerFacts, ClauseWords, RequestCause } from './answer-facts.ts';
 import { catalogue, type Translation } from './catalogue.ts';
 import { durationText, inUnit } from './duration.ts';
 import type { FindingFact } from './facts.ts';

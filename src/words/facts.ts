@@ -13,7 +13,17 @@ import type { OwnFacts } from './process-facts.ts';
 import type { RuleFacts, UsersFacts } from './traffic-facts.ts';
 import type { WorkloadFacts } from './workload-facts.ts';
 
-export type { AnswerFact, AnswerFacts, Lacking, Obstacle, PodEnd, RequestCause, Weight } from './answer-facts.ts';
+export type {
+  AnswerFact,
+  AnswerFacts,
+  ClauseWords,
+  Lacking,
+  Obstacle,
+  PodEnd,
+  RequestCause,
+  Sayable,
+  Weight,
+} from './answer-facts.ts';
 export type * from './caption-facts.ts';
 export type * from './cause-facts.ts';
 export type * from './fault-facts.ts';

@@ -20,7 +20,7 @@ export interface Clause {
 }
 
 export interface Answer {
-  /** Everything that is worth saying, in the order of time. src/words/answer-parts.ts chooses what fits. */
+  /** Everything that is worth saying, in the order of time. src/model/answers/parts.ts chooses what fits. */
   readonly clauses: readonly Clause[];
   /** The virtual times of the first step, and at which the copy of the cluster was last looked at. */
   readonly from: number;

@@ -1,6 +1,6 @@
+import { roleOf } from '../../../model/answers/traits.ts';
 import { groupBy, sum } from '../../../model/lists.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
-import { roleOf } from '../../../words/answer-traits.ts';
 import type { AnswerFact, FindingFact } from '../../../words/facts.ts';
 import { truthOf } from './conditions.ts';
 import { clausesOfConfiguration } from './configuration.ts';

@@ -1,10 +1,11 @@
 // @module-tag slow
 
 import { describe, expect, it } from 'vitest';
+import { type Chosen, partsOf } from '../../../model/answers/parts.ts';
 import type { Answer } from '../../../model/protocol/answer.ts';
-import { type Chosen, partsOf, type Sayable } from '../../../words/answer-parts.ts';
 import { answerWordsIn } from '../../../words/answers.ts';
 import { NO_TRANSLATION } from '../../../words/catalogue.ts';
+import type { Sayable } from '../../../words/facts.ts';
 import { findingWordsIn } from '../../../words/findings.ts';
 import { languageOf } from '../../../words/language.ts';
 import { bySuite } from '../../testing/effort.ts';

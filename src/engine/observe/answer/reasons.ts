@@ -1,9 +1,10 @@
 /** Why something stays wrong, in the words of the diagnosis. */
+
+import { roleOf } from '../../../model/answers/traits.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { type Finding, isOfUsers } from '../../../model/protocol/diagnosis.ts';
-import { roleOf } from '../../../words/answer-traits.ts';
 import type { AnswerFact, FindingFact, Weight } from '../../../words/facts.ts';
 import type { Look } from './look.ts';
 import { clauseOf, type Phase } from './phase.ts';

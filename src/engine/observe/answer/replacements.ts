@@ -1,10 +1,11 @@
 /** A change that only concerns new pods shows nothing by itself, so a further copy loses a pod of each app. */
+
+import { topicOf } from '../../../model/answers/traits.ts';
 import type { Event, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
-import { topicOf } from '../../../words/answer-traits.ts';
 import type { AnswerFacts } from '../../../words/facts.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import { clauseOf, isLive, nodeOf, type Phase } from './phase.ts';

@@ -1,7 +1,8 @@
 /** Puts an answer into the page's language. This is loaded with the first action. */
+
+import { type Chosen, partsOf } from '../../../model/answers/parts.ts';
 import type { Answer, Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerLine } from '../../../scene/health/what-is-said.ts';
-import { type Chosen, partsOf } from '../../../words/answer-parts.ts';
 import { type AnswerWords, answerWordsIn } from '../../../words/answers.ts';
 import { NO_TRANSLATION, PAGE_TRANSLATION, type Translation } from '../../../words/catalogue.ts';
 import { findingWordsIn } from '../../../words/findings.ts';

@@ -1,5 +1,5 @@
 /** What each kind of clause is for in an answer, and what it is about. */
-import type { AnswerFact } from './answer-facts.ts';
+import type { AnswerFact } from '../../words/facts.ts';
 
 /**
  * Of two clauses with the same weight, the one whose role comes first here is the headline.

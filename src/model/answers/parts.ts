@@ -1,19 +1,7 @@
 /** Chooses what an answer says: a headline, how the users fare, and what is still wrong. */
-import type { AnswerFact, AnswerFacts, Weight } from './answer-facts.ts';
-import { ROLES, roleOf, type Topic, topicOf } from './answer-traits.ts';
-import { wordCount } from './writing.ts';
-
-/** What the words need of a clause of src/model/protocol/answer.ts. */
-export interface Sayable {
-  readonly fact: AnswerFact;
-  readonly weight: Weight;
-  readonly isPassing?: true;
-  readonly isOverdue?: true;
-  /** It is said in its shortest wording. */
-  readonly isBrief?: true;
-}
-
-export type ClauseWords = (clause: Sayable) => string;
+import type { AnswerFact, AnswerFacts, ClauseWords, Sayable, Weight } from '../../words/facts.ts';
+import { wordCount } from '../../words/writing.ts';
+import { ROLES, roleOf, type Topic, topicOf } from './traits.ts';
 
 /** Each clause that is said, with the version of it that has room. They are in the order in which they are said. */
 export type Chosen<Clause> = ReadonlyMap<Clause, Clause>;
