@@ -13,8 +13,9 @@ export interface Parts<Clause> {
 }
 
 export const MOST_HEADLINE_WORDS = 14;
-/** With a label, so many fill the line below the headline. */
-const MOST_NOTE_WORDS = 24;
+/** So many fit below the headline on a laptop. What is still wrong has room for one cause in any case. */
+const MOST_NOTE_WORDS = 26;
+const LEAST_WRONG_WORDS = 14;
 const MOST_PARAGRAPH_WORDS = 40;
 /** Minor things are said only in a paragraph that stays as short as this. */
 const FEW_WORDS = 24;
@@ -30,13 +31,15 @@ export function partsOf<Clause extends Sayable>(clauses: readonly Clause[], inEn
   const wrong = rest.filter(isStillWrong).sort((a, b) => isCause(b) - isCause(a));
   // That the pods keep running is not what is wrong.
   const outages = wrong.flatMap((one) => ('runsOn' in one.fact ? [[one, without(one, 'runsOn')] as const] : []));
+  const felt = fitted(users, MOST_NOTE_WORDS, inEnglish);
+  const room = Math.max(LEAST_WRONG_WORDS, MOST_NOTE_WORDS - lengthOf(felt.values(), inEnglish));
   return {
     headline: inOrderOf(
       clauses.toSorted((a, b) => Number(isRepair(b)) - Number(isRepair(a))),
       headline,
     ),
-    users: fitted(users, MOST_NOTE_WORDS, inEnglish),
-    wrong: fitted(wrong, MOST_NOTE_WORDS, inEnglish, new Map(outages)),
+    users: felt,
+    wrong: fitted(wrong, room, inEnglish, new Map(outages)),
   };
 }
 
