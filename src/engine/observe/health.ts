@@ -24,8 +24,8 @@ const QUIET_MS = 5_000;
 const NODE_QUIET_MS = 25_000;
 /** A request that waits longer than this is stuck, not just slow. */
 const STUCK_MS = 2_000;
-/** etcd's own timeout for a request. */
-const SLOW_MS = 7_000;
+/** Nodes renew their Leases every 10 s, so even a slow etcd completes a write within this time. */
+const SLOW_MS = 15_000;
 /** An election takes a second or two; etcd itself gives its watches up after so long without a leader. */
 const ELECTION_MS = 3_000;
 
@@ -232,9 +232,9 @@ function writes(found: Findings, now: number): Line {
   return able < servers ? degraded({ say: 'writes-partly', able, servers }) : works({ say: 'writes-work' });
 }
 
-/** Its writes have to wait, but etcd has completed one within the time in which a request would have timed out. */
-const isSlow = ({ phase, etcdLost, writtenAt }: ApiServerState, now: number): boolean =>
-  phase === 'ready' && !etcdLost && now - writtenAt <= SLOW_MS;
+/** Its writes have to wait, but etcd answers and has completed one lately. */
+const isSlow = ({ phase, etcdLost, writtenAt, answeredAt }: ApiServerState, now: number): boolean =>
+  phase === 'ready' && !etcdLost && now - writtenAt <= SLOW_MS && now - answeredAt <= QUIET_MS;
 
 function canWrite(state: ApiServerState, now: number): boolean {
   if (state.phase !== 'ready' || state.etcdLost) return false;

@@ -364,7 +364,7 @@ const PROBES: Record<string, Mistake> = {
         'readiness',
       ),
     ],
-    names: ['on their way'],
+    names: ['on its way'],
   },
 };
 
