@@ -136,3 +136,15 @@ it.each([
   }
   expect(reader.now - now - skippedMs - (reader.realMs - realMs)).toBeLessThan(LONG_WAIT_MS);
 });
+
+it('after a step back, the last step before a wait is read again before its countdown begins', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { beat } = reader.countdown!;
+  reader.runFor(5_000);
+  reader.send({ type: 'beat', to: 'previous' });
+  reader.pass(100);
+  reader.send({ type: 'beat', to: 'next' });
+  reader.pass(5_000);
+  expect([reader.told?.beat, reader.countdown]).toEqual([beat - 1, undefined]);
+  expect(reader.readOn().countdown?.beat).toBe(beat);
+});

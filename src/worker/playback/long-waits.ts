@@ -56,6 +56,11 @@ export class LongWaits {
     if (this.last !== undefined) this.last.isOver = true;
   }
 
+  /** Time has gone back, so the story comes to this wait anew. */
+  rewind(): void {
+    this.last &&= { ...this.last, story: undefined };
+  }
+
   /** It stays while the wait is being skipped, so that the reader sees it run down. */
   countdownAt(now: number): Countdown | undefined {
     const { last, story } = this;

@@ -134,6 +134,7 @@ export class Player {
 
   /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
   findStory(history: History): void {
+    if (history.isPast) this.waits.rewind();
     this.command = undefined;
     this.fastForward.cancel();
     this.results.stopWaiting();

@@ -1,7 +1,8 @@
 /** Why something stays wrong, in the words of the diagnosis. */
 
 import { roleOf } from '../../../model/answers/traits.ts';
-import { splitKey } from '../../../model/objects/keys.ts';
+import type { Deployment } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { type Finding, isOfUsers } from '../../../model/protocol/diagnosis.ts';
@@ -124,16 +125,21 @@ export function remainderOf(changed: Recording, unchanged: Recording, told: read
       } as const;
       return clauseOf(fact as AnswerFact, 'minor', [{ at }], [finding.subject]);
     });
-  // To delete what is broken is no repair.
-  const isDeleted = ({ subject }: Finding): boolean =>
-    changed.start.objects.has(subject) &&
-    !changed.end.objects.has(subject) &&
-    WORKLOAD_KINDS.includes(splitKey(subject).kind);
+  const isDeleted = ({ subject, chain, symptoms }: Finding): boolean =>
+    [subject, ...chain, ...symptoms.map(({ of }) => of)].some((key) => isGivenUp(key, changed));
   const solved = before.filter((one) => isAmong(anyway, one) && !isAmong(after, one) && !isDeleted(one));
   const hasNewTrouble =
     after.some((one) => !isAmong(anyway, one)) || lasting.some(({ fact }) => roleOf(fact) === 'trouble');
   if (solved.length === 0 || hasNewTrouble) return clauses;
   return [clauseOf({ say: 'repaired', isPartial: after.length > 0 }, 'decisive', [{ at }]), ...clauses];
+}
+
+/** To delete what is broken, or to scale it to zero, is no repair. What a controller owns comes and goes with any repair. */
+function isGivenUp(key: string, { start, end }: Recording): boolean {
+  const [before, after] = [start, end].map(({ objects }) => objects.get(key) as Deployment | undefined);
+  if (before === undefined || controllerOf(before) || ![...WORKLOAD_KINDS, 'Pod', 'Service'].includes(before.kind))
+    return false;
+  return after === undefined || (after.spec?.replicas === 0 && before.spec?.replicas !== 0);
 }
 
 function relatedTo({ subject, chain, symptoms }: Finding, told: readonly Clause[]): Clause[] {

@@ -24,7 +24,7 @@ export function useSteps(): ToldSteps {
   const session = useSession();
   const { story, told, beat } = useStore(session.story);
   const { recounted, chosen } = useStore(chainStore(session));
-  useStore(session.direction);
+  const hasStop = useStore(session.direction).stop !== undefined;
   useStore(diagnosisStore(session), ({ isSecret }) => isSecret);
   useView(({ staging }) => staging);
   // While the clock hurries to the result, steps happen without being told.
@@ -37,6 +37,10 @@ export function useSteps(): ToldSteps {
   if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
   const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
   const count = recounted?.length ?? furthest.count;
-  const shown = useMemo(() => ({ moments: momentsOf(beats, count), beats: beats.slice(0, count) }), [beats, count]);
+  const shown = useMemo(() => {
+    const past = beats.slice(0, count);
+    // A lesson may be about to ask how long the next wait is.
+    return { moments: momentsOf(hasStop ? past : beats, count), beats: past };
+  }, [beats, count, hasStop]);
   return { ...shown, current: recounted ? chosen : beat && told?.beat };
 }

@@ -169,7 +169,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
     session.source.pause();
     session.source.beat(told.beat, true);
     if (playing) session.source.play();
-  } else if (countdown !== undefined) skipWait(session);
+  } else if (countdown !== undefined && !countdown.isEnding) skipWait(session);
   // While the clock runs in real time for a command, the story only keeps up with it.
   else if (coming && rate === 1) void call(session, 'run', 'pass', coming.to);
   else runAction(session, 'step');

@@ -27,8 +27,7 @@ export function Countdown({ wait: { beat, followsResult } }: { readonly wait: Lo
       title={beat.wait && waitText(beat.wait)}
       data-countdown=""
     >
-      <b>{minuteText(seconds * 1000).replace(/^0/, '')}</b>{' '}
-      <span>{isSkipping ? STORY_TEXT.skipping : caption}</span>
+      <b>{minuteText(seconds * 1000).replace(/^0/, '')}</b> <span>{isSkipping ? STORY_TEXT.skipping : caption}</span>
     </p>
   );
 }
