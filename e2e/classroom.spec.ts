@@ -100,7 +100,7 @@ for (const view of ['machines', 'idea/cluster'])
   });
 
 test(
-  "a student's phone shows the node whose plug the teacher pulls",
+  "a student's phone shows the node whose plug the teacher pulls, and the teacher's answer",
   { tag: '@long' },
   async ({ page: wall, context, own }, info) => {
     await wall.goto(`${own.url}index.html?seed=1&shop&view=architecture`);
@@ -121,5 +121,10 @@ test(
     await expect(plate).toHaveAccessibleName(pattern`${say('scene.node.noPower')}`);
     await expect(plate).toBeInViewport({ ratio: 0.99 });
     await student.screenshot({ path: info.outputPath('student.png') });
+
+    await wall.keyboard.press('End');
+    const headline = await wall.locator('[data-answer] > :first-child').innerText();
+    await expect(student.locator('[data-answer]')).toContainText(headline);
+    await student.screenshot({ path: info.outputPath('answer.png') });
   },
 );

@@ -6,8 +6,8 @@ import { useSession } from '../../session/context.ts';
 import { arrange } from '../../session/dock.ts';
 import type { StepsSide } from '../../session/dock-state.ts';
 import { useView } from '../../session/selectors.ts';
-import { MainSteps } from './MainSteps.tsx';
-import styles from './Steps.module.css';
+import { MainSteps } from './main/MainSteps.tsx';
+import styles from './main/Steps.module.css';
 
 const SIDES = {
   main: MainSteps,

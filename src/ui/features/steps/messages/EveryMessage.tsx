@@ -14,7 +14,7 @@ import { useMirror, useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
 import { useAnswer } from '../../../session/use-answer.ts';
 import { useSlowMirror } from '../../../session/use-slow.ts';
-import { useSteps } from '../use-steps.ts';
+import { useSteps } from '../main/use-steps.ts';
 import { chainOf, type Line, lineOf, linesOfTrace } from './lines.ts';
 import { mermaidOf, toMermaid } from './mermaid.ts';
 import { toOtlp } from './otlp.ts';

@@ -1,5 +1,5 @@
-import type { Beat } from '../../../model/protocol/story.ts';
-import type { Hop } from '../../session/point-out.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
+import type { Hop } from '../../../session/point-out.ts';
 
 /** The wires that a step's messages took, and its actor and what that has changed, which travel on none. */
 export function placesOf({ messages, actors, objects, isOfRequests }: Beat): Hop[] {

@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Beat } from '../../../model/protocol/story.ts';
-import { type Moment, momentsOf, startOf } from '../../../scene/kit/steps/moments.ts';
-import { useSession } from '../../session/context.ts';
-import { diagnosisStore } from '../../session/diagnosis/store.ts';
-import { chainStore, isWithheld } from '../../session/narration/chain.ts';
-import { useMirror, useView } from '../../session/selectors.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
+import { type Moment, momentsOf, startOf } from '../../../../scene/kit/steps/moments.ts';
+import { useSession } from '../../../session/context.ts';
+import { diagnosisStore } from '../../../session/diagnosis/store.ts';
+import { chainStore, isWithheld } from '../../../session/narration/chain.ts';
+import { useMirror, useView } from '../../../session/selectors.ts';
 
 export interface ToldSteps {
   readonly moments: readonly Moment[];

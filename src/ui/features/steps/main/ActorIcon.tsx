@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { ICONS, type IconName } from '../../../scene/kit/drawing/icons.ts';
+import { ICONS, type IconName } from '../../../../scene/kit/drawing/icons.ts';
 import styles from './Steps.module.css';
 
 /** A component's icon on its dark tile, as on the map. */

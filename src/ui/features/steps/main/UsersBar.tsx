@@ -1,14 +1,14 @@
 import { type CSSProperties, type ReactNode, type RefObject, useLayoutEffect, useState } from 'react';
-import type { Beat } from '../../../model/protocol/story.ts';
-import { ICONS } from '../../../scene/kit/drawing/icons.ts';
-import type { Size } from '../../../scene/kit/geometry.ts';
-import type { Moment } from '../../../scene/kit/steps/moments.ts';
-import { TEXT } from '../../../scene/kit/steps/text.ts';
-import { edgesOf, faredBetween, placeOf } from '../../../scene/kit/steps/users-bar.ts';
-import { minuteText } from '../../kit/time.ts';
-import { useSession } from '../../session/context.ts';
-import { pointOut } from '../../session/point-out.ts';
-import { useSlowMirror } from '../../session/use-slow.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
+import { ICONS } from '../../../../scene/kit/drawing/icons.ts';
+import type { Size } from '../../../../scene/kit/geometry.ts';
+import type { Moment } from '../../../../scene/kit/steps/moments.ts';
+import { TEXT } from '../../../../scene/kit/steps/text.ts';
+import { edgesOf, faredBetween, placeOf } from '../../../../scene/kit/steps/users-bar.ts';
+import { minuteText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
+import { pointOut } from '../../../session/point-out.ts';
+import { useSlowMirror } from '../../../session/use-slow.ts';
 import styles from './Steps.module.css';
 
 interface UsersBarProps {
