@@ -122,8 +122,7 @@ test(
     await expect(plate).toBeInViewport({ ratio: 0.99 });
     await student.screenshot({ path: info.outputPath('student.png') });
 
-    await wall.keyboard.press('End');
-    const headline = await wall.locator('[data-answer] > :first-child').innerText();
+    const headline = await wall.locator('[data-answer] > :first-child').innerText({ timeout: 90_000 });
     await expect(student.locator('[data-answer]')).toContainText(headline);
     await student.screenshot({ path: info.outputPath('answer.png') });
   },

@@ -41,7 +41,7 @@ interface Row {
 export function stepsCard({ sheet, steps }: FigureContext): Card {
   const { beats = [], count = 0, requests = [] } = steps ?? {};
   const happened = beats.slice(0, count);
-  const moments = momentsOf(beats.slice(0, count));
+  const moments = momentsOf(beats, count);
   const edges = edgesOf(moments, happened, requests.at(-1)?.to ?? 0);
   const fared = faredBetween(requests, edges[0] ?? 0, edges.at(-1) ?? 0, happened);
   const rows = moments.flatMap(({ at, wait, steps: own }, i) => [
