@@ -6,7 +6,7 @@ import { catalogue, type Translation } from './catalogue.ts';
 import { durationText, inUnit } from './duration.ts';
 import type { FindingFact } from './facts.ts';
 import { namesIn, selectKey } from './names.ts';
-import { gistOf, quoted } from './refusal-gist.ts';
+import { quoted, reasonIn } from './short-errors.ts';
 import { paragraphOf, sentencesIn, withoutStop, withStop } from './writing.ts';
 
 export interface AnswerWords {
@@ -20,7 +20,7 @@ const MOST_APPS = 2;
 /** Of what Kubernetes says when it refuses something. */
 const MOST_QUOTED_WORDS = 24;
 /** A headline has room for so many of them. */
-const MOST_GIST_WORDS = 10;
+const MOST_REASON_WORDS = 10;
 
 /** Unlike a kind or a name, these English words lose their capital within a sentence. */
 const COMMON_START = /^(The|A|No|Nothing|Connections|Requests|That) /;
@@ -90,7 +90,9 @@ export function answerWordsIn(translation: Translation, sayFinding: (fact: Findi
     switch (fact.say) {
       case 'step-refused':
         return {
-          message: isBrief ? quoted(gistOf(fact.message), MOST_GIST_WORDS) : quoted(fact.message, MOST_QUOTED_WORDS),
+          message: isBrief
+            ? quoted(reasonIn(fact.message), MOST_REASON_WORDS)
+            : quoted(fact.message, MOST_QUOTED_WORDS),
         };
       case 'control-missing':
         return { isScheduler: fact.who === 'scheduler' };

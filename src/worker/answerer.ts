@@ -71,7 +71,7 @@ export class Answerer {
   storyFrom(history: History, since: number): Consequences | undefined {
     const { inputs } = history.script;
     const isOwn = inputs.at(-1)?.at === since && !this.host.isLedToAnswer();
-    this.shared = isOwn ? this.consequencesOfLast(history, inputs) : undefined;
+    this.shared = isOwn ? this.consequencesOf(history, inputs.length) : undefined;
     return this.shared;
   }
 
@@ -100,23 +100,26 @@ export class Answerer {
   /** A command that only reads leaves the answer to the action before it standing. Also chooses the next job. */
   private standingIn(history: History): Consequences | undefined {
     if (!this.isOn && this.shared?.isDecided === false) this.job = this.shared;
-    let inputs = history.entered;
+    const { inputs } = history.script;
+    let end = history.enteredCount;
     // A longer walk would push the action that is being worked on out of those that are kept.
-    for (let left = MOST_KEPT; left > 0; left--, inputs = inputs.slice(0, startOfLastAction(inputs))) {
-      const found = this.consequencesOfLast(history, inputs);
+    for (let left = MOST_KEPT; left > 0; left--, end = startOfLastAction(inputs, end)) {
+      const found = this.consequencesOf(history, end);
       if (found === undefined) return undefined;
       if (found.answer?.onlyReads) continue;
       if (!isFinished(found)) this.job ??= found;
-      const mayOnlyRead = !found.isDecided && !found.isChange && isOfLaptop(inputs.at(-1) as RecordedInput);
+      const mayOnlyRead = !found.isDecided && !found.isChange && isOfLaptop(inputs[end - 1] as RecordedInput);
       if (!mayOnlyRead) return found;
     }
     return undefined;
   }
 
-  private consequencesOfLast(history: History, inputs: readonly RecordedInput[]): Consequences | undefined {
-    const last = inputs.at(-1);
+  /** Those of the action that ends just before this index of the branch's inputs. */
+  private consequencesOf(history: History, end: number): Consequences | undefined {
+    const { inputs } = history.script;
+    const last = inputs[end - 1];
     if (last === undefined || !this.isOn || history.isLarge) return undefined;
-    const action = inputs.slice(Math.max(0, startOfLastAction(inputs)));
+    const action = inputs.slice(Math.max(0, startOfLastAction(inputs, end)), end);
     const [first] = action as [RecordedInput];
     const moment = this.moments.get(first);
     if (action.every(isOfUsers) || (moment === undefined && !this.host.isLedToAnswer())) return undefined;

@@ -19,10 +19,10 @@ import { FreePlay } from './free-play.ts';
 import { Opening, sentenceOf } from './opening.ts';
 import { download as fromScripts, PartLoader } from './parts.ts';
 import { LongTasks } from './playback/long-tasks.ts';
-import { Player, TICK_MS } from './playback/player.ts';
+import { Player } from './playback/player.ts';
 import type { Clock } from './playback/real-time.ts';
-import { type Stop, Ticks } from './playback/ticks.ts';
 import { answerQuery } from './queries.ts';
+import { Timekeeper } from './timekeeper.ts';
 
 /** Any other message comes from the user, and ends the following of another page. A picture sets its pace by itself. */
 const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
@@ -42,8 +42,8 @@ const ANSWER_PARTS = ['answers', 'diagnosis'] as const;
 type Post = (message: FromWorker) => void;
 
 /**
- * Runs a cluster for one page: it passes each message to the part that handles it, and decides which part gets the next
- * tick. The same code runs in a worker and, when there is none, in the page's own thread.
+ * Runs a cluster for one page: it passes each message to the part that handles it. The same code runs in a worker and,
+ * when there is none, in the page's own thread.
  */
 export class Host {
   private readonly post: Post;
@@ -51,9 +51,7 @@ export class Host {
   private readonly shown: ShownRun;
   private readonly opening: Opening;
   private readonly longTasks: LongTasks;
-  private readonly ticks: Ticks;
-  /** An answer is worked out between the clock's ticks, so that it does not slow down what moves. */
-  private readonly answerTicks: Ticks;
+  private readonly time: Timekeeper;
   private readonly parts: PartLoader;
   private readonly player = new Player(
     (part) => this.post({ type: 'story', run: this.shown.number, ...part }),
@@ -67,7 +65,6 @@ export class Host {
   private comparison: SideBySide | undefined;
   private follower: Follower | undefined;
   private options: ClusterOptions = {};
-  private visible = true;
 
   /**
    * `outlives`: a component that fails is started again. Without it the engine stops there, which is what
@@ -85,15 +82,10 @@ export class Host {
       hasScripts: () => !ANSWER_PARTS.some((name) => this.parts.hasFailed(name)),
       isLedToAnswer: () => this.follower?.isAnswered === true,
     });
-    this.answerTicks = new Ticks(clock, {
-      restMs: () => (this.answerer.isBusy && !this.parts.holdsTime && !this.longTasks.isBusy ? 0 : undefined),
-      tick: () => this.work(() => this.answerer.work(this.shown.history as History)),
-    });
-    this.ticks = new Ticks(clock, { restMs: () => this.restMs(), tick: (realMs) => this.tick(realMs) });
     this.parts = new PartLoader({
       download,
       receive: (message) => this.receive(message),
-      wake: () => this.plan(),
+      wake: () => this.time.plan(),
       onMissing: () => post({ type: 'scriptMissing' }),
     });
     this.longTasks = new LongTasks(clock, post, (message) => this.receive(message));
@@ -110,6 +102,17 @@ export class Host {
       longTasks: this.longTasks,
       speed: () => player.speed,
       begin: (history, start, record) => this.begin(history, start, record),
+    });
+    this.time = new Timekeeper(clock, {
+      shown: this.shown,
+      opening: this.opening,
+      longTasks: this.longTasks,
+      parts: this.parts,
+      player,
+      answerer: this.answerer,
+      comparison: () => this.comparison,
+      follower: () => this.follower,
+      onError: (error) => this.stop(error),
     });
     this.detours = new Detours({
       shown: this.shown,
@@ -128,11 +131,11 @@ export class Host {
         this.shown.history?.seek(Number.MAX_VALUE);
         this.show();
       },
-      work: (run) => this.work(run),
+      work: (run) => this.time.work(run),
       tell: (piece) => post({ type: 'visited', ...piece }),
     });
     player.isVisited = () => this.bridgeClients.haveTime;
-    player.story.recorded = (history, since) => this.answerer.storyFrom(history, since);
+    player.story.answers = this.answerer;
     player.hasCountdowns = () => this.freePlay.isOn;
     player.hasBursts = () => this.freePlay.hasBursts;
   }
@@ -178,7 +181,6 @@ export class Host {
         break;
       case 'answers':
         this.answerer.isOn = message.isOn;
-        player.story.leadsToAnswers = message.isOn;
         break;
       case 'forward':
         if (history !== undefined) player.forward(history, message.by);
@@ -219,7 +221,7 @@ export class Host {
         if (history !== undefined) player.story.rush(history);
         break;
       case 'visible':
-        this.visible = message.visible;
+        this.time.isVisible = message.visible;
         break;
       case 'seek':
         if (history === undefined) break;
@@ -257,7 +259,8 @@ export class Host {
         this.bridgeClients.receive(message.visit);
         break;
       case 'query': {
-        const { freePlay, forecaster, options, visible } = this;
+        const { freePlay, forecaster, options } = this;
+        const visible = this.time.isVisible;
         // The reader has opened a terminal, and its first command is not to wait for a download.
         if (history !== undefined && message.query.ask === 'terminal') this.parts.fetchAhead(['terminal']);
         const answer = answerQuery(message.query, { shown, player, freePlay, forecaster, options, visible });
@@ -266,7 +269,7 @@ export class Host {
         break;
       }
     }
-    this.plan();
+    this.time.plan();
   }
 
   private input({ id, input, still, joins }: Extract<ToWorker, { type: 'input' }>): void {
@@ -368,50 +371,6 @@ export class Host {
   }
 
   // --- time ------------------------------------------------------------------------------------------------------
-
-  /** Real time until the next tick; undefined while nothing moves. */
-  private restMs(): number | undefined {
-    const { comparison, follower, player, shown } = this;
-    const { history } = shown;
-    if (this.parts.holdsTime) return undefined;
-    if (this.longTasks.isBusy || this.opening.isLoading) return 0;
-    if (history === undefined) return undefined;
-    if (!comparison?.isBehind && !(this.visible && (follower?.isBusy || player.isGoing(history)))) return undefined;
-    return comparison === undefined && follower === undefined ? player.tickMs(history) : TICK_MS;
-  }
-
-  private tick(realMs: number): void {
-    const { longTasks, opening, comparison, follower, player } = this;
-    // These need all the time there is, so they work through the rest, while the next tick is planned already.
-    const isAwaited = longTasks.isBusy || opening.isLoading || player.story.keepsReaderWaiting || player.isHurrying;
-    const hasNoRest = isAwaited || this.shown.history?.isLarge;
-    if (hasNoRest) this.ticks.plan();
-    const run = (stop: Stop): void => {
-      if (longTasks.isBusy) longTasks.goOn(stop);
-      else if (opening.isLoading) opening.loadOn(stop);
-      else if (comparison?.isBehind) comparison.follow(stop, player.playing);
-      else (follower?.isBusy ? follower : player).advance(this.shown.history as History, realMs, stop);
-    };
-    this.work(run, hasNoRest ? this.restMs() || Infinity : undefined);
-  }
-
-  private work(run: (stop: Stop) => void, wantedMs?: number): void {
-    if (this.parts.holdsTime) return;
-    try {
-      this.parts.attempt(() => run(this.ticks.budget(wantedMs)));
-      this.shown.tellHistory();
-    } catch (error) {
-      this.stop(error);
-      return;
-    }
-    this.plan();
-  }
-
-  private plan(): void {
-    this.answerer.follow(this.shown.history);
-    this.ticks.plan();
-    this.answerTicks.plan();
-  }
 
   private step(component: string | undefined): void {
     const { player, shown } = this;

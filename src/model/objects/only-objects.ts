@@ -1,5 +1,6 @@
 import { controllerOf } from '../api/object.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { overlay } from '../state/overlay.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
 
 /** It describes images to the model, and is no part of any app. */
@@ -20,24 +21,9 @@ export function withOnly(state: ClusterState, wanted: readonly string[] | undefi
     return owner !== undefined && depth < 8 && isListed(keyOf(owner.kind, namespace, owner.name), depth + 1);
   };
   const listed = (keys: readonly string[]): string[] => keys.filter((key) => isListed(key));
-  const { now, etcdRevision, faults, users, marks, captions } = state;
-  return {
-    now,
-    etcdRevision,
-    faults,
-    users,
-    marks,
-    captions,
-    object: (key) => state.object(key),
-    kinds: () => state.kinds(),
+  return overlay(state, {
     keysOfKind: (kind) => listed(state.keysOfKind(kind)),
     podsOnNode: (node) => listed(state.podsOnNode(node)),
     unboundPods: () => listed(state.unboundPods()),
-    slicesOfService: (namespace, service) => state.slicesOfService(namespace, service),
-    ownedBy: (uid) => state.ownedBy(uid),
-    machine: (name) => state.machine(name),
-    machineNames: () => state.machineNames(),
-    component: (address) => state.component(address),
-    addresses: () => state.addresses(),
-  };
+  });
 }

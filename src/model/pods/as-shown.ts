@@ -3,6 +3,7 @@ import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { hostOf } from '../machines/address.ts';
 import { type HeldBack, heldAt, heldObjects } from '../protocol/held-back.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
+import { overlay } from '../state/overlay.ts';
 import type { ComponentView } from '../views/components.ts';
 import { podsBy } from './pod-groups.ts';
 
@@ -23,14 +24,8 @@ export function asShown(state: ClusterState, heldBack: readonly HeldBack[] | und
   };
   const isOn = (node: string) => (object: KubernetesObject) =>
     object.kind === 'Pod' && ((object as Pod).spec.nodeName ?? '') === node;
-  const { now, etcdRevision, faults, users, marks, captions, messages, lastWritten, podCounts } = state;
-  const shown: ClusterState = {
-    now,
-    etcdRevision,
-    faults,
-    users,
-    marks,
-    captions,
+  const { messages, lastWritten, podCounts } = state;
+  const shown: ClusterState = overlay(state, {
     messages,
     lastWritten,
     podCounts,
@@ -48,11 +43,8 @@ export function asShown(state: ClusterState, heldBack: readonly HeldBack[] | und
         isSliceOf(object, namespace, service),
       ),
     ownedBy: (uid) => listed(`owner ${uid}`, state.ownedBy(uid), (object) => controllerOf(object)?.uid === uid),
-    machine: (name) => state.machine(name),
-    machineNames: () => state.machineNames(),
     component: (address) => componentAsShown(state.component(address), address, held),
-    addresses: () => state.addresses(),
-  };
+  });
   const groups = new Map<string, ReturnType<typeof podsBy>>();
   return {
     ...shown,

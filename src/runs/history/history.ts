@@ -283,6 +283,11 @@ export class History {
     return this.current.inputs.slice(0, this.head.entered);
   }
 
+  /** How many those are, without copying them. */
+  get enteredCount(): number {
+    return this.head.entered;
+  }
+
   /** The acts that wait for their outcome, and the typed commands that have not ended. */
   get pending(): Playhead['pending'] {
     return this.head.pending;

@@ -3,13 +3,16 @@ import { HIDDEN_TERMINAL } from '../../model/laptop.ts';
 import type { RecordedInput } from './playhead.ts';
 
 /** One click or one command line can be several inputs. This is the index of the first of them, or -1 without any. */
-export const startOfLastAction = (inputs: readonly RecordedInput[]): number =>
-  inputs.findLastIndex((one, i) => !continues(one, inputs[i - 1]));
+export function startOfLastAction(inputs: readonly RecordedInput[], end = inputs.length): number {
+  let start = end - 1;
+  while (start > 0 && continues(inputs[start] as RecordedInput, inputs[start - 1] as RecordedInput)) start--;
+  return start;
+}
 
 /** The same for the last action that has changed something, or may yet. `cluster` is where all the inputs have led. */
 export function startOfLastChange(inputs: readonly RecordedInput[], cluster: SimulatedCluster): number {
   const last = inputs.findLastIndex((one, i) => hasChanged(one, inputs.slice(i + 1), cluster));
-  return startOfLastAction(inputs.slice(0, last + 1));
+  return startOfLastAction(inputs, last + 1);
 }
 
 /** A directory, a variable or a login is not worth an undo of its own. */
@@ -24,8 +27,7 @@ function hasChanged({ input, at, isVoid }: RecordedInput, later: readonly Record
   });
 }
 
-function continues({ input, joins, during }: RecordedInput, before: RecordedInput | undefined): boolean {
-  if (before === undefined) return false;
+function continues({ input, joins, during }: RecordedInput, before: RecordedInput): boolean {
   if (joins || during !== undefined) return true;
   if (input.act === 'type') return before.input.act === 'type' && !/[\r\n]$/.test(before.input.text);
   return ['download', 'leaveEditor', 'stream', 'answerWebhook'].includes(input.act);

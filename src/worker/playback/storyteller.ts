@@ -12,15 +12,19 @@ const KNOWN_AHEAD = 40;
 
 const STEP_KNOWN_MS = 5_000;
 
+interface Answers {
+  /** The page ends stories on their answers. */
+  readonly isOn: boolean;
+  /** The main steps that follow from that time, if an answer runs the same action anyway. */
+  storyFrom(history: History, since: number): Foresight | undefined;
+}
+
 /** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
 export class Storyteller {
   isOneByOne = false;
-  /** The page ends stories on their answers. */
-  leadsToAnswers = false;
   /** Whether it was a running command that has last moved the clock between two steps. */
   isCarriedByCommand = false;
-  /** The main steps that follow from that time, if an answer runs the same action anyway. */
-  recorded: (history: History, since: number) => Foresight | undefined = () => undefined;
+  answers: Answers | undefined;
   private readonly lines: StoryLines;
   private telling: Telling = 'gist';
   private line: Line | undefined;
@@ -124,8 +128,8 @@ export class Storyteller {
   }
 
   /** Looks at what follows from a moment of this branch: that is the present story now. */
-  tellFrom(history: History, since: number, leadsToAnswer = this.leadsToAnswers): void {
-    const recorded = this.telling === 'gist' ? this.recorded(history, since) : undefined;
+  tellFrom(history: History, since: number, leadsToAnswer = this.answers?.isOn === true): void {
+    const recorded = this.telling === 'gist' ? this.answers?.storyFrom(history, since) : undefined;
     const { look, until } = recorded
       ? { look: recorded, until: Number.POSITIVE_INFINITY }
       : this.lookFrom(history, since, leadsToAnswer);

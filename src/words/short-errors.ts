@@ -19,5 +19,5 @@ export function quoted(message: string, mostWords: number): string {
   return words.length > mostWords ? `${text.replace(/[,:;]$/, '')}…` : withStop(text);
 }
 
-export const gistOf = (message: string): string =>
+export const reasonIn = (message: string): string =>
   FRAMES.reduce((rest, [frame, kept]) => rest.replace(frame, kept), message.replace(PREFIX, ''));
