@@ -33,6 +33,7 @@ export class Follower {
   private spentMs = 0;
   private rate = 0;
   private told: LeaderPosition['told'];
+  private countdown: LeaderPosition['countdown'];
   /** Which story is told here for that. */
   private story: string | undefined;
 
@@ -45,13 +46,14 @@ export class Follower {
   }
 
   /** `run` comes with the first lead, and whenever it has changed. */
-  hear({ times, told, isAnswered = false }: LeaderPosition, run: LedRun | undefined): void {
+  hear({ times, told, countdown, isAnswered = false }: LeaderPosition, run: LedRun | undefined): void {
     if (run !== undefined) {
       this.run = run;
       this.isJoined = false;
     }
     this.times = [...this.times, ...times.map(nearestTick)].slice(-MOST_TIMES);
     this.told = told;
+    this.countdown = countdown;
     this.isAnswered = isAnswered;
   }
 
@@ -81,7 +83,7 @@ export class Follower {
         ? { story, beat: this.told.beat, isShown: this.told.isShown, burstFrom: this.told.burstFrom }
         : undefined;
     const led = history.differs === undefined ? 'exactly' : 'roughly';
-    return { playing: false, speed: 'story', rate: this.isBusy ? this.rate : 0, told, led };
+    return { playing: false, speed: 'story', rate: this.isBusy ? this.rate : 0, told, countdown: this.countdown, led };
   }
 
   /** Keeps what this run has in common with that one, and stands at the end of that. */

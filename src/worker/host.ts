@@ -408,7 +408,7 @@ export class Host {
       return;
     }
     if (to === 'skip') {
-      this.player.skipWait(isStill);
+      this.player.skipWait(history, isStill);
       return;
     }
     story.noteStepping();

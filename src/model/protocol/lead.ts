@@ -1,3 +1,4 @@
+import type { Countdown } from './playback.ts';
 import type { Telling } from './story.ts';
 
 /** Real time between two of the virtual times of a `LeaderPosition`. */
@@ -9,6 +10,8 @@ export interface LeaderPosition {
   readonly times: readonly number[];
   /** It has an answer to its last action. Followers work that out for themselves. */
   readonly isAnswered?: boolean;
+  /** The long wait that its story stands before. */
+  readonly countdown?: Countdown | undefined;
   /** The step that it shows, of the story that began at `since`. */
   readonly told?: {
     readonly since: number;

@@ -1,5 +1,6 @@
 import type { ClusterOptions } from '../state/options.ts';
-import type { Told } from './story.ts';
+import type { Beat, Told } from './story.ts';
+import type { WaitReason } from './wait.ts';
 
 /** Virtual milliseconds per real one, or `story`: beat by beat, each when it is asked for. */
 export type Speed = number | 'story';
@@ -37,6 +38,11 @@ export interface Countdown {
   readonly beat: number;
   /** Virtual time at which the wait is over. */
   readonly until: number;
+  /** The kind of that step. */
+  readonly say: Beat['fact']['say'];
+  readonly reason?: WaitReason | undefined;
+  /** Only failed tries are left to tell. The reader has the action's result already, and is shown no countdown. */
+  readonly followsResult: boolean;
   /** The reader wants results first, so the page may skip it for them. */
   readonly isUnwanted?: boolean;
   /** The story has gone on, and is passing over the rest of it. */

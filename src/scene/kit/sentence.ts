@@ -54,7 +54,8 @@ export const writtenSentence = ({ lead, rest = '' }: { readonly lead: string; re
 });
 
 /** What is said while the time before a step is skipped. */
-export const waitText = ({ fact }: Beat): string => (fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses);
+export const waitText = ({ fact }: { readonly fact: Pick<Beat['fact'], 'say'> }): string =>
+  fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses;
 
 /** Marks the first sentence of a step that has not happened yet. */
 export const comingText = (lead: string): string => TEXT.comingUp(lead);

@@ -1,37 +1,25 @@
 /** A long wait of the cluster, as the page shows it. */
 import { useStore } from 'zustand';
 import { prefersReducedMotion } from '../../client/client.ts';
-import { AFTERWORDS, type Beat } from '../../model/protocol/story.ts';
 import { useSession } from './context.ts';
 import type { Session } from './session.ts';
 
-export interface LongWait {
-  /** The step that comes after it. */
-  readonly beat: Beat;
-  /** Nothing is going to get better, so the reader has the action's result already, and that is what is said. */
-  readonly followsResult: boolean;
-}
+/** Whether the story has only failed tries left to tell, the next of them a long time from now. */
+export const awaitsOnlyRetries = ({ playback }: Session): boolean =>
+  playback.getState().countdown?.followsResult === true;
 
-/** These steps report that what has failed still fails. */
-const STILL_FAILING: ReadonlySet<Beat['fact']['say']> = new Set(['rollout-stuck', 'again', 'app-stuck', ...AFTERWORDS]);
+export const useAwaitsOnlyRetries = (): boolean =>
+  useStore(useSession().playback, ({ countdown }) => countdown?.followsResult === true);
 
-/** The wait that is being counted down, if there is one. */
-export function longWaitIn({ playback, story }: Session): LongWait | undefined {
-  const { countdown } = playback.getState();
-  const coming = countdown && story.getState().story?.beats.slice(countdown.beat);
-  const beat = coming?.[0];
-  return beat && { beat, followsResult: coming.every(({ fact }) => STILL_FAILING.has(fact.say)) };
-}
-
-export function useLongWait(): LongWait | undefined {
-  const session = useSession();
-  useStore(session.playback, ({ countdown }) => countdown?.beat);
-  useStore(session.story, ({ story }) => story?.beats);
-  return longWaitIn(session);
-}
+/** Whether a countdown takes the place of the sentence. Nobody waits for another failed try. */
+export const useHasCountdown = (): boolean =>
+  useStore(useSession().playback, ({ countdown }) => countdown?.followsResult === false);
 
 /** Whether the story stands before a wait that the reader can skip. */
 export const useIsWaiting = (): boolean =>
-  useStore(useSession().playback, ({ countdown }) => countdown !== undefined && !countdown.isEnding);
+  useStore(
+    useSession().playback,
+    ({ countdown, led }) => countdown?.followsResult === false && !countdown.isEnding && !led,
+  );
 
 export const skipWait = (session: Session): void => session.source.beat('skip', prefersReducedMotion());

@@ -98,6 +98,53 @@ it.each([200_000, 40_000, 12_000])('a command leaves the countdown alone when %i
   expect(reader.countdown?.until).toBeCloseTo(until, -3);
 });
 
+it.each([[['kubectl get pods -w\n']], [['kubectl get pods -w\n', '\x03', 'kubectl get nodes\n', 'sleep 5\n']]])(
+  'every frame has the same countdown after %j, and the story goes on to its end',
+  (texts) => {
+    const reader = new Reader().act(PLUG).readOn();
+    const { until, reason } = reader.countdown!;
+    const from = reader.said.length;
+    for (const text of texts) reader.act({ act: 'type', terminal: '1', text }).pass(1_500);
+    const frames = reader.said.slice(from).filter((one) => one.type === 'frame');
+    expect(frames.length).toBeGreaterThan(10);
+    for (const { playback } of frames)
+      expect(playback.countdown).toMatchObject({ until: expect.closeTo(until, -3), reason, followsResult: false });
+    reader.send({ type: 'beat', to: 'skip' });
+    reader.pass(3_000);
+    expect(reader.now).toBeGreaterThan(until);
+    expect([reader.beats[0]?.fact.say, reader.beats.at(-1)?.fact.say]).toEqual(['pods-given-up', 'pods-ready']);
+  },
+);
+
+it('Skip just after a read tells the step that was waited for, and no other', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  reader.act(typed('kubectl get pods')).send({ type: 'beat', to: 'skip' });
+  reader.pass();
+  expect([reader.countdown, reader.step]).toEqual([undefined, 'pods-given-up']);
+});
+
+it('a command that changes something ends the countdown before the clock goes on', () => {
+  const reader = new Reader().act(PLUG).readOn();
+  const { now } = reader;
+  reader.act(typed('kubectl scale deployment web --replicas=5')).pass(100);
+  expect([reader.countdown, reader.told?.beat]).toEqual([undefined, 0]);
+  expect(reader.now - now).toBeLessThan(100);
+});
+
+it('a crash loop leaves nothing to wait for, also after a read', () => {
+  const reader = new Reader({ isBrisk: true });
+  reader.send({ type: 'answers', isOn: true });
+  reader.act(typed('kubectl set image deployment/web *=orrery/shop:3.0')).readOn();
+  expect(reader.countdown?.followsResult).toBe(true);
+  const from = reader.said.length;
+  reader.runFor(70_000);
+  reader.act(typed('kubectl get pods')).readOn();
+  const shown = reader.said
+    .slice(from)
+    .filter((one) => one.type === 'frame' && one.playback.countdown?.followsResult === false);
+  expect(shown).toHaveLength(0);
+});
+
 it('a command that waits still ends at once', () => {
   const reader = new Reader().act(PLUG).readOn();
   const { until } = reader.countdown!;

@@ -1,5 +1,5 @@
 import type { Countdown } from '../../model/protocol/playback.ts';
-import type { Beat } from '../../model/protocol/story.ts';
+import { AFTERWORDS, type Beat } from '../../model/protocol/story.ts';
 import type { Storyteller } from './storyteller.ts';
 
 /** A story passes over a shorter wait by itself. */
@@ -9,11 +9,13 @@ const HANDOVER_MS = 1_000;
 /** Two stories mean the same wait if its ends are no further apart. */
 const SAME_END_MS = 2_000;
 
-interface Wait {
+/** These steps report that what has failed still fails. */
+const STILL_FAILING: ReadonlySet<Beat['fact']['say']> = new Set(['rollout-stuck', 'again', 'app-stuck', ...AFTERWORDS]);
+
+interface Wait extends Pick<Countdown, 'beat' | 'until' | 'say' | 'reason'> {
   readonly story: number | undefined;
-  /** The place of the step that follows it. */
-  readonly beat: number;
-  readonly until: number;
+  /** It was taken over from the story before, and the present one has yet to come to it. */
+  readonly inherited?: Pick<Countdown, 'followsResult'> | undefined;
   isOver: boolean;
 }
 
@@ -28,14 +30,21 @@ export class LongWaits {
 
   /** Whether the story has to wait before its next step. If so, the countdown has begun. */
   beginsBefore(beat: Beat, now: number): boolean {
+    const { story, last } = this;
     const begins = beat.from + (beat.laterMs ?? 0);
     // A step may also take long in itself, as the rest of a slow rollout does.
     const until = [
       { from: now, to: begins },
       { from: Math.max(now, begins), to: beat.to },
     ].find(({ from, to }) => to - from > LONG_WAIT_MS || this.isRestOfLast(now, to))?.to;
-    if (until !== undefined) this.last = { story: this.story.id, beat: this.story.told + 1, until, isOver: false };
-    return until !== undefined;
+    if (until === undefined) {
+      if (last?.inherited) this.leave();
+      return false;
+    }
+    // The last seconds of a wait are too short for a story to name their reason.
+    const reason = beat.wait ?? (this.isRestOfLast(now, until) ? last?.reason : undefined);
+    this.last = { story: story.id, beat: story.told + 1, until, say: beat.fact.say, reason, isOver: false };
+    return true;
   }
 
   /** Each action begins a new story, which must not pass over the last minute of a countdown. */
@@ -46,9 +55,25 @@ export class LongWaits {
 
   /** While the story waits: the time at which it goes on. */
   get handoverAt(): number | undefined {
-    const { last, story } = this;
-    const stands = last !== undefined && last.story === story.id && last.beat === story.told + 1 && !story.isTold;
-    return stands && !last.isOver ? last.until - HANDOVER_MS : undefined;
+    const { last } = this;
+    return last?.isOver === false && this.standsBefore(last) ? last.until - HANDOVER_MS : undefined;
+  }
+
+  private standsBefore(wait: Wait): boolean {
+    const { story } = this;
+    return wait.story === story.id && wait.beat === story.told + 1 && !story.isTold;
+  }
+
+  /**
+   * Even a read shifts later messages a little, so it begins a new story, which takes a while to come to the same wait.
+   * The countdown of the story before stands until then.
+   */
+  inherit({ followsResult }: Countdown): void {
+    this.last &&= { ...this.last, story: this.story.id, beat: 0, inherited: { followsResult } };
+  }
+
+  get isInherited(): boolean {
+    return this.last?.inherited !== undefined && this.handoverAt !== undefined;
   }
 
   /** The story goes on, because the wait is over or the reader does not want to wait. */
@@ -56,18 +81,21 @@ export class LongWaits {
     if (this.last !== undefined) this.last.isOver = true;
   }
 
-  /** Time has gone back, so the story comes to this wait anew. */
-  rewind(): void {
-    this.last &&= { ...this.last, story: undefined };
+  /** Time has gone back or the cluster was changed, so the story has to come to this wait anew. */
+  leave(): void {
+    this.last &&= { ...this.last, story: undefined, inherited: undefined };
   }
 
   /** It stays while the wait is being skipped, so that the reader sees it run down. */
   countdownAt(now: number): Countdown | undefined {
     const { last, story } = this;
-    if (last === undefined) return undefined;
-    const { beat, until } = last;
-    if (this.handoverAt !== undefined) return { beat, until };
-    const isRunningDown = last.story === story.id && beat === story.told && story.isMoving && now < until;
-    return isRunningDown ? { beat, until, isEnding: true } : undefined;
+    if (last === undefined || last.story !== story.id) return undefined;
+    const { beat, until, say, reason, inherited, isOver } = last;
+    const isRunningDown = beat === story.told && story.isMoving && now < until;
+    const stands = this.standsBefore(last) && (!isOver || (inherited !== undefined && story.isBusy));
+    if (!stands && !isRunningDown) return undefined;
+    const followsResult =
+      inherited?.followsResult ?? story.beats.slice(beat).every(({ fact }) => STILL_FAILING.has(fact.say));
+    return { beat, until, say, reason, followsResult, ...((isOver || isRunningDown) && { isEnding: true }) };
   }
 }

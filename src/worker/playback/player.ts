@@ -1,4 +1,4 @@
-import type { Message } from '../../engine/cluster.ts';
+import { changingCommandsIn, type Message } from '../../engine/cluster.ts';
 import type { Forward } from '../../model/protocol/forward.ts';
 import type { Playback, Speed } from '../../model/protocol/playback.ts';
 import type { Beat } from '../../model/protocol/story.ts';
@@ -55,6 +55,8 @@ export class Player {
   private steppedFrom: number | undefined;
   /** The command for which a paused cluster runs. */
   private command: TypedCommand | undefined;
+  /** How many commands had changed the cluster when the present story began. */
+  private changesBefore = 0;
 
   constructor(tell: (part: StoryPart) => void, nothingAhead = (): void => {}) {
     this.story = new Storyteller(tell);
@@ -134,7 +136,7 @@ export class Player {
 
   /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
   findStory(history: History): void {
-    if (history.isPast) this.waits.rewind();
+    if (history.isPast) this.waits.leave();
     this.command = undefined;
     this.fastForward.cancel();
     this.results.stopWaiting();
@@ -182,8 +184,23 @@ export class Player {
       return;
     }
     const told = this.story.actsToldAt(history.cluster.now);
+    const countdown = this.isCountingDown && this.mayOnlyRead(history) && this.waits.countdownAt(history.cluster.now);
+    this.changesBefore = changingCommandsIn(history.cluster.kernel);
     this.story.begin(history);
+    if (countdown) this.waits.inherit(countdown);
     if (still !== undefined && !this.isVisited()) this.goOn(history, told + 1, still);
+  }
+
+  /** Of the last input. What a command does is known before the clock goes on, if it is tried in a copy. */
+  private mayOnlyRead({ script }: History): boolean {
+    const { input } = script.inputs.at(-1) ?? {};
+    const isTried = input !== undefined && 'terminal' in input && this.results.holdsClock;
+    return this.story.tellsMainSteps && (isTried || input?.act === 'saveFile');
+  }
+
+  private leaveWaitAfterChange(history: History): void {
+    const { kernel } = this.results.aheadOf(history)?.copy ?? history.cluster;
+    if (changingCommandsIn(kernel) > this.changesBefore) this.waits.leave();
   }
 
   /** The story goes on by itself, as far as a long wait. */
@@ -195,10 +212,16 @@ export class Player {
   }
 
   /** Passes over the rest of the countdown. A request that comes just after its end must not skip the step as well. */
-  skipWait(still: boolean): void {
+  skipWait(history: History, still: boolean): void {
     if (!this.isCountingDown) return;
-    this.waits.end();
+    this.endWait(history);
     this.story.goOn(1, still);
+  }
+
+  /** A story that has yet to come to the wait has been asked for its step already, and must not tell two. */
+  private endWait(history: History): void {
+    if (this.waits.isInherited) this.story.find(history);
+    this.waits.end();
   }
 
   get isInStory(): boolean {
@@ -222,6 +245,7 @@ export class Player {
     const { holdsClock } = results;
     const endsAt = results.isBusy ? results.goOn(history, stop) : undefined;
     if (endsAt !== undefined && endsAt > history.cluster.now) fastForward.to(history, endsAt);
+    if (this.waits.isInherited) this.leaveWaitAfterChange(history);
     if (holdsClock) {
       const written = results.aheadOf(history);
       if (written !== undefined) story.expectWrite(written.changedAt);
@@ -260,9 +284,11 @@ export class Player {
     const { now } = history.cluster;
     if (now < handoverAt) history.advanceTo(Math.min(now + realMs, handoverAt), stop);
     else {
-      waits.end();
+      this.endWait(history);
       this.goOn(history, 1, false);
     }
+    // A command that has moved the clock leaves the story with nothing asked for.
+    if (waits.isInherited && !story.isBusy) this.goOn(history, 1, false);
     if (story.isBusy) story.advance(history, realMs, stop);
   }
 

@@ -223,6 +223,15 @@ export class Storyteller {
     return this.line?.id;
   }
 
+  get beats(): readonly Beat[] {
+    return this.line?.beats ?? [];
+  }
+
+  /** With more detail, even a command that only reads has steps. */
+  get tellsMainSteps(): boolean {
+    return this.telling === 'gist';
+  }
+
   get told(): number {
     return this.place;
   }

@@ -153,6 +153,8 @@ export class Lookahead {
     }
     if (!message.periodic && message.from === message.to) this.rung.add(timerOf(message));
     const { now } = this.cluster;
+    // A command that still runs would otherwise end the story before the eviction has become a step.
+    if (isEvictionTimer(message)) this.newsAt = now;
     const fact = this.requests.see();
     if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
     if (now >= this.grouper.nextAt && !this.outline?.isWaiting(now)) this.tellComplete(now);
@@ -234,9 +236,7 @@ export class Lookahead {
   }
 
   private awaitsEviction(): boolean {
-    return [...this.cluster.kernel.agenda.pendingNews()].some(
-      ({ body }) => body.type === 'timer' && body.key.startsWith('controller/taint-eviction-controller/'),
-    );
+    return [...this.cluster.kernel.agenda.pendingNews()].some(isEvictionTimer);
   }
 
   /** Whether all that will still happen has happened before, and came to nothing new. */
@@ -274,5 +274,8 @@ export class Lookahead {
     if (cluster.isTypedIn || this.periodicWork.exists) changes.push(cluster.now + ROUND_MS);
   }
 }
+
+const isEvictionTimer = ({ body }: Message): boolean =>
+  body.type === 'timer' && body.key.startsWith('controller/taint-eviction-controller/');
 
 const timerOf = ({ to, body }: Message): string => `${to} ${(body as { key?: string }).key ?? body.type}`;

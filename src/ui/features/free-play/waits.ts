@@ -2,18 +2,19 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
+import { viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../../scene/kit/api-time.ts';
 import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
-import { nodeStatus } from '../../../scene/kit/status.ts';
+import { foremost, nodeStatus, replicasOf } from '../../../scene/kit/status.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import { call } from '../../session/calls.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import type { Session } from '../../session/session.ts';
 import type { Choice } from '../selection/choice.ts';
 
-/** The default of --node-monitor-grace-period, and of the interval at which the controller looks. */
-const NOTICED_AFTER_SECONDS = 50 + 5;
+/** The interval at which the node controller looks at the heartbeats. */
+const MONITOR_PERIOD_SECONDS = 5;
 
 export function longWait(session: Session): Choice | undefined {
   const { mirror, playback } = session;
@@ -25,9 +26,11 @@ export function longWait(session: Session): Choice | undefined {
     run: () => void call(session, 'run', 'pass', to),
   });
   const evictions = new Evictions(mirror);
+  const manager = viewOf(foremost(replicasOf(mirror, 'controller-manager')), 'controller-manager');
+  const graceMs = manager?.controllers.find((one) => one.graceMs)?.graceMs;
   for (const name of mirror.machineNames()) {
     const silent = secondsSinceHeartbeat(mirror, name) ?? 0;
-    const left = NOTICED_AFTER_SECONDS - silent;
+    const left = graceMs === undefined ? 0 : Math.ceil(graceMs / 1_000) + MONITOR_PERIOD_SECONDS - silent;
     // A large cluster leaves the heartbeats of healthy nodes out of its frames.
     const mayBeSilent = !mirror.machine(name)?.running.includes('kubelet') || !mirror.isCrowded;
     if (mayBeSilent && silent > OVERDUE_SECONDS && left > 0 && nodeStatus(mirror, name).isReady)

@@ -27,15 +27,15 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
   const sample = async (): Promise<void> => {
     // What stands there while a run is loaded, as after a reload, is nothing to follow.
     if (session.mirror.run <= 0 || session.past.getState().loading !== undefined) return;
-    const { frameNow, frameWallMs } = session.playback.getState();
+    const { frameNow, frameWallMs, countdown } = session.playback.getState();
     const told = toldNow(session);
     const scene = sceneNow(session);
     const isAnswered = answerStore(session).getState().answer !== undefined;
-    const look = JSON.stringify([told, isAnswered, scene, session.mirror.epoch]);
+    const look = JSON.stringify([told, countdown, isAnswered, scene, session.mirror.epoch]);
     if (look === said.look && frameWallMs === said.frameWallMs) return;
     times = [...times, frameNow].slice(-SAMPLES);
     if (state !== 'looking' || (look === said.look && times.length < SAMPLES)) return;
-    const lead = { times: times.splice(0), told, isAnswered };
+    const lead = { times: times.splice(0), told, countdown, isAnswered };
     said = { look, frameWallMs };
     state = 'asking';
     const acts = await forClass.next().catch((error: Error) => {

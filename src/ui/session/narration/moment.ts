@@ -9,7 +9,7 @@ import {
   type Said,
   whatIsSaid,
 } from '../../../scene/health/what-is-said.ts';
-import { longWaitIn } from '../countdown.ts';
+import { awaitsOnlyRetries } from '../countdown.ts';
 import { diagnosisStore } from '../diagnosis/store.ts';
 import type { Session } from '../session.ts';
 import { hasNextBeat, headOfBurst } from '../story.ts';
@@ -35,7 +35,8 @@ export function saidIn(session: Session, voices: Voices): Said {
   const state = session.story.getState();
   const { told, story } = state;
   const { says } = session.direction.getState();
-  const awaitsFirstStep = told?.beat === -1 && !told.isOutdated && hasNextBeat(state) && !longWaitIn(session);
+  const { countdown } = session.playback.getState();
+  const awaitsFirstStep = told?.beat === -1 && !told.isOutdated && hasNextBeat(state) && countdown === undefined;
   const beat = told && story?.beats[told.beat];
   const progress = progressIn(session);
   const { isKnown, isSecret, apps, findings } = diagnosisStore(session).getState();
@@ -43,7 +44,7 @@ export function saidIn(session: Session, voices: Voices): Said {
   const answer = voices.hasAnswers && !isSecret ? answerIn(session, voices.isAnswerRead) : undefined;
   // A story that ends in a burst, or is skipped, goes straight to its answer.
   const isHurried = told?.burstFrom !== undefined || (told?.isRushed && answer !== undefined);
-  const hasEnded = (isHurried && told?.isShown && !hasNextBeat(state)) || longWaitIn(session)?.followsResult;
+  const hasEnded = (isHurried && told?.isShown && !hasNextBeat(state)) || awaitsOnlyRetries(session);
   const isOver = beat && progress !== 'outdated' && (isRead || hasEnded || isLeftOut?.(beat));
   const said = whatIsSaid({
     answer: awaitsFirstStep && !answer?.precedesStory ? undefined : answer,
@@ -66,7 +67,7 @@ function isFollowed(session: Session): boolean {
   const { playing, speed } = session.playback.getState();
   // A command that still runs takes the clock past a step, and the story goes on from there.
   if (story === undefined || told === undefined || (told.isOutdated && !(playing && speed === 'story'))) return false;
-  if (longWaitIn(session)?.followsResult) return false;
+  if (awaitsOnlyRetries(session)) return false;
   const [present, ...rest] = story.beats.slice(told.beat).map(({ fact }) => fact.say);
   const isEnding = present !== undefined && ENDINGS.has(present);
   return !story.isWhole || rest.some((say) => !(isEnding && AFTERWORDS.has(say)));

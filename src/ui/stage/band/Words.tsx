@@ -17,7 +17,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { useIsWaiting, useLongWait } from '../../session/countdown.ts';
+import { useHasCountdown, useIsWaiting } from '../../session/countdown.ts';
 import { useDrawnView, useIsOpening, useMirror, usePlayback, useView } from '../../session/selectors.ts';
 import { headOfBurst } from '../../session/story.ts';
 import { EventLine } from './caption/EventLine.tsx';
@@ -81,10 +81,10 @@ export function Words({
   const isTelling = useStore(useSession().story, ({ told }) => told !== undefined);
   const said: Said = isOpening ? { voice: 'none' } : chosen;
 
-  const wait = useLongWait();
+  const hasCountdown = useHasCountdown();
 
   function words(): ReactNode {
-    if (wait?.followsResult === false) return <Awaited beat={wait.beat} render={stated} />;
+    if (hasCountdown) return <Awaited render={stated} />;
     switch (said.voice) {
       case 'written':
         return <Lines sentence={writtenSentence(said.words)} />;
@@ -116,7 +116,7 @@ export function Words({
     <>
       <div ref={element} className={styles.words} data-sentence="">
         <Boundary isFloating>
-          {wait ? <Countdown wait={wait} /> : said.voice === 'step' && <Later beat={said.beat} />}
+          {hasCountdown ? <Countdown /> : said.voice === 'step' && <Later beat={said.beat} />}
         </Boundary>
         <Boundary isFloating>{words()}</Boundary>
         <Announced said={said} />

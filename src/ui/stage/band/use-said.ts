@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { openedIn } from '../../../scene/health/opened.ts';
 import type { Said } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
-import { useLongWait } from '../../session/countdown.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { answerStore, wantAnswers } from '../../session/narration/answer.ts';
@@ -27,7 +26,7 @@ export function useSaid(
   // These render again when something changes that `saidIn` reads.
   useStore(session.direction, ({ says }) => says);
   useStore(session.story);
-  useLongWait();
+  usePlayback(({ countdown }) => countdown?.followsResult);
   useMirror('frame', () => progressIn(session));
   useDiagnosis(voices.hasDiagnosis);
   useHealth();

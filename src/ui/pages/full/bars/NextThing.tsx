@@ -17,7 +17,7 @@ import { STORY_TEXT } from '../../../kit/story-text.ts';
 import { useFadeIn } from '../../../kit/use-fade-in.ts';
 import { MEDIUM, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
-import { skipWait, useIsWaiting } from '../../../session/countdown.ts';
+import { skipWait, useAwaitsOnlyRetries, useIsWaiting } from '../../../session/countdown.ts';
 import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../../session/story.ts';
 import { TEXT } from '../parts/text.ts';
@@ -31,7 +31,8 @@ const LINGER_MS = { mouse: 1_200, finger: 5_000 };
 /** The buttons that lead through a story while one is told, and otherwise something to try. */
 export function NextThing({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
   const { story } = useSession();
-  const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const hasMore = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const isTelling = !useAwaitsOnlyRetries() && hasMore;
   const hasStep = useStore(story, ({ beat }) => beat !== undefined);
   const [isLingering, aiming] = useIsLingering(isTelling);
   const isOpening = useIsOpening();
@@ -63,7 +64,7 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
   const count = story?.isWhole ? Math.max(place, story.beats.length) : undefined;
   return (
     <>
-      <span className={styles.place}>{STORY_TEXT.placeOf(place, count)}</span>
+      {!isWaiting && <span className={styles.place}>{STORY_TEXT.placeOf(place, count)}</span>}
       <div className={styles.steps} {...aiming}>
         {' '}
         <Button

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Beat } from '../../../../model/protocol/story.ts';
 import { divided, type Passage } from '../../../../scene/health/answer-lead.ts';
 import type { AnswerLine } from '../../../../scene/health/what-is-said.ts';
+import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../../scene/kit/scene.ts';
 import { waitText } from '../../../../scene/kit/sentence.ts';
 import { spaceAfter } from '../../../../words/writing.ts';
@@ -13,7 +14,7 @@ import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import { isPictureOfDetour } from '../../../lessons/player/stop-view.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
-import { useLongWait } from '../../../session/countdown.ts';
+import { useHasCountdown } from '../../../session/countdown.ts';
 import { useView } from '../../../session/selectors.ts';
 import { hasNextBeat } from '../../../session/story.ts';
 import { Awaited, Countdown, SkipButton, useSaid } from '../../../stage/Diagram.tsx';
@@ -46,7 +47,7 @@ export function Narration(): ReactNode {
   });
   const hasDock = useView(({ dock }) => dock.isOpen);
   const isWhole = (said.voice === 'answer' || said.voice === 'finding') && !hasDock;
-  const wait = useLongWait();
+  const hasCountdown = useHasCountdown();
   const room = [hasDock, isWhole, isKept].join();
 
   const headline = ({ lead = '', rest = '' }: Partial<Situation>, step?: SaidOfStep): ReactNode => (
@@ -73,10 +74,10 @@ export function Narration(): ReactNode {
   );
 
   function words(): ReactNode {
-    if (wait?.followsResult === false)
+    if (hasCountdown)
       return (
-        <Boundary isFloating fallback={headline({ lead: waitText(wait.beat) })}>
-          <Awaited beat={wait.beat} render={verdict} />
+        <Boundary isFloating fallback={headline({ lead: DIAGRAM.timePasses })}>
+          <Awaited render={verdict} />
         </Boundary>
       );
     switch (said.voice) {
@@ -103,10 +104,10 @@ export function Narration(): ReactNode {
 
   return (
     <header className={styles.head} data-live="" data-whole={isWhole || undefined} aria-live="polite">
-      {wait && (
+      {hasCountdown && (
         <div className={styles.countdown}>
           <Boundary isFloating>
-            <Countdown wait={wait} />
+            <Countdown />
           </Boundary>
           <SkipButton />
         </div>
