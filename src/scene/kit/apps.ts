@@ -24,6 +24,7 @@ import type { PodStyle } from './drawing/row.ts';
 import type { Memory } from './focus.ts';
 import { type Hues, huesOf } from './hues.ts';
 import type { Colour } from './scene.ts';
+import { TEXT } from './text.ts';
 
 /** A workload that no other workload owns, or a pod that has no workload. */
 export interface App {
@@ -348,13 +349,17 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
   return groups.map(({ number: _, ...rest }, i) => ({ ...rest, tag: tags[i] as string }));
 }
 
-/** What tells some revisions apart: the tag of the first image that differs, or else their numbers. */
+/** What tells some revisions apart: the tag of the first image that differs, or else their age, or their numbers. */
 export function tagsOf(revisions: readonly { readonly number: number; readonly template?: Template }[]): string[] {
   const images = revisions.map(({ template }) => template?.spec.containers.map(({ image }) => image));
   const changed = images[0]?.findIndex((image, i) => images.some((other) => other?.[i] !== image)) ?? -1;
   const tags = images.map((own) => /:([\w.-]{1,12})$/.exec(own?.[changed] ?? '')?.[1]);
   const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
-  return revisions.map(({ number }, i) => (areDistinct ? `${tags[i]}` : `rev ${number}`));
+  if (areDistinct) return tags as string[];
+  const newest = Math.max(...revisions.map(({ number }) => number));
+  return revisions.map(({ number }) =>
+    revisions.length > 2 ? TEXT.version.revision(number) : number === newest ? TEXT.version.new : TEXT.version.old,
+  );
 }
 
 const podSpecOf = (owner: KubernetesObject): string => JSON.stringify(templateOf(owner)?.spec);

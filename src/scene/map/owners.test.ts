@@ -50,13 +50,13 @@ it.each(sampleInCi([SMALL, LARGE], 1))(
       expect(selects).toEqual({ type: 'object', key: id });
     watched.cluster.run('kubectl set image deployment/tickets main=nginx:1.28');
     watched.cluster.advance(1_000);
-    // In a low row, two that share a line name their kind once.
-    expect(sets().join()).toMatch(/^(ReplicaSet|RS) 1.27.*,(ReplicaSet |RS )?1.28.*,ReplicaSet$/);
+    // In a low row, two that share a line have room only for their versions.
+    expect(sets().join()).toMatch(/^(1.27,1.28|ReplicaSet 1.27.*,ReplicaSet 1.28.*),ReplicaSet$/);
     watched.cluster.advance(60_000);
     watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     watched.cluster.advance(55_000);
     // The previous one needs a line to spare.
-    expect(sets().join()).toMatch(/^((ReplicaSet|RS) 1.27.*,)?(ReplicaSet|RS) 1.28.*,ReplicaSet$/);
+    expect(sets().join()).toMatch(/^(ReplicaSet 1.27.*,)?(ReplicaSet )?1.28.*,ReplicaSet$/);
     expect(textOf(look(watched, size).boxes)).toContain('eviction in');
   },
 );

@@ -8,7 +8,7 @@ import { textOf } from '../../testing/scenes/flaws.ts';
 import { onWall } from '../../ui/lessons/guide/on-wall.ts';
 import { FREE_PLAY } from '../../ui/session/free-play.ts';
 import '../../words/index.ts';
-import { BAD_SURFACE } from '../kit/colours.ts';
+import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, centre, right, type Size } from '../kit/geometry.ts';
 import { TYPE } from '../kit/scales.ts';
@@ -92,15 +92,19 @@ it('on a slide, other workloads make way for the rules, and remain as records', 
   expect(named(during, 'tray/').map(({ x }) => x)).toEqual(named(before, 'tray/').map(({ x }) => x));
 });
 
-it('a failing pod is red whatever its version, and keeps the telling part of a long reason', () => {
+it('a failing pod has a red outline around its version’s hue, and keeps the telling part of a long reason', () => {
   const watched = running();
   watched.cluster.run(
     `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"nginx:1.28","envFrom":[{"configMapRef":{"name":"absent"}}]}]}}}}'`,
   );
   watched.cluster.advance(30_000);
   for (const scene of [...[DESK, LOW, PHONE].map((room) => look(watched, room)), presented(watched)]) {
-    const fills = named(scene, 'Pod/').map(({ marks }) => marks.find((mark) => mark.type === 'rect')?.fill);
-    expect(fills.filter((fill) => fill === BAD_SURFACE)).toHaveLength(1);
+    const tiles = named(scene, 'Pod/').map(({ marks }) => marks.filter((mark) => mark.type === 'rect'));
+    const failing = tiles.filter((rects) => rects.some(({ stroke }) => stroke === BAD));
+    expect(failing).toHaveLength(1);
+    const hue = failing[0]?.[0]?.fill;
+    expect(hue).toContain('--app-');
+    expect(tiles.filter(([ground]) => ground?.fill === hue)).toHaveLength(1);
     expect(wordsOf(scene, 'word/').join()).toContain('ConfigError');
   }
 });

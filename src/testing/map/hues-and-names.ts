@@ -63,7 +63,8 @@ export function namelessRows({ boxes }: Scene, { state }: Watched): string[] {
     );
     const captions = inRow.filter(({ id }) => id.startsWith('word/Pod/') && state.object(id.slice('word/'.length)));
     const words = captions.map((one) => textOf([one])).filter(Boolean);
-    const saysOnlyDetails = words.length > 0 && words.every((one) => /^(\d+\.\d+|rev \d+|.*\w=\S+)$/.test(one));
+    const saysOnlyDetails =
+      words.length > 0 && words.every((one) => /^(\d+\.\d+|old|new|revision \d+|.*\w=\S+)$/.test(one));
     const { name } = splitKey(ground.id.slice('ground/'.length));
     const isNamed = inRow.some((one) => !captions.includes(one) && textOf([one]).includes(name.slice(0, 4)));
     return saysOnlyDetails && !isNamed ? `${ground.id} says only "${words[0]}".` : [];

@@ -39,6 +39,8 @@ export interface Tile {
   readonly word?: string;
   /** The icon stands above the word. */
   readonly keepsGlyph?: boolean;
+  /** Its colour tells its version, so it keeps that inside the red outline of a failure. */
+  readonly keepsHue?: boolean;
 }
 
 export const TILE_STATES: Readonly<Record<PodLook, TileState>> = {
@@ -78,10 +80,10 @@ const GROUNDS: typeof INKS = { gone: TRAY, pending: SURFACE, failing: BAD_SURFAC
 const OUTLINES: typeof INKS = { gone: OUTLINE, failing: BAD };
 
 /** A flat tile, outlined in a darker shade of its own hue. Every state has the same rectangles, so that the stage can fill one up. */
-export function tileBody(at: Point, size: number, state: TileState, colour: Colour): Drawing {
+export function tileBody(at: Point, size: number, state: TileState, colour: Colour, keepsHue = false): Drawing {
   const area = around(at, size);
   const radius = size * 0.27;
-  const ground = GROUNDS[state] ?? faded(colour, 24);
+  const ground = keepsHue && state === 'failing' ? colour : (GROUNDS[state] ?? faded(colour, 24));
   const filled = FILLED[state] ?? 0;
   const stroke = OUTLINES[state] ?? inkOf(colour);
   const isDashed = state === 'pending' || state === 'starting';
@@ -93,12 +95,12 @@ export function tileBody(at: Point, size: number, state: TileState, colour: Colo
 }
 
 export function tile(at: Point, size: number, look: Tile): Drawing {
-  const { state, colour, glyph: sign, word, keepsGlyph } = look;
-  const ink = INKS[state] ?? deepOf(colour);
+  const { state, colour, glyph: sign, word, keepsGlyph, keepsHue } = look;
+  const ink = (keepsHue && state === 'failing' ? undefined : INKS[state]) ?? deepOf(colour);
   const corner = shifted(at, size * 0.42, -size * 0.42);
   const badgeRadius = Math.min(14, Math.max(10, size * 0.18));
   return [
-    tileBody(at, size, state, colour),
+    tileBody(at, size, state, colour, keepsHue),
     word === undefined
       ? glyph(at, sign, size * 0.5, ink, size > 60 ? 1.7 : 2)
       : [

@@ -15,6 +15,7 @@ import { secretsIn } from '../../kit/staging.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
+import type { Contents } from './index.ts';
 
 export interface Target {
   readonly ip: string;
@@ -95,6 +96,10 @@ const freshFrom = ({ state, focus }: Sheet): number => Math.max(state.now - FRES
 /** Whether any of a node's rules has. Only then is it worth asking the engine which. */
 export const hasJustChanged = (sheet: Sheet, node: string): boolean =>
   (viewOf(sheet.state.component(`machine@${node}`), 'machine')?.packetFilterAt ?? -Infinity) > freshFrom(sheet);
+
+/** In the story's step, the kube-proxy of some node acts. */
+export const writesRules = ({ focus }: Sheet, { nodes, roles }: Contents): boolean =>
+  nodes.some((node) => roles.agentActs(`kube-proxy@${node}`, focus));
 
 /** `iptables` or `nftables`. */
 export const modeOn = (state: ClusterState, node: string): string =>

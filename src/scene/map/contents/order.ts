@@ -93,7 +93,7 @@ export function makesCall({ state, apps }: Sheet, pod: Pod, { service, isOnlyDec
  */
 export function inOrder(rows: readonly Row[], calls: readonly Call[], focus: Focus): Row[] {
   const seen = focus.memory?.order ?? [];
-  const wanted = callersFirst(rows, calls);
+  const wanted = callersFirst(rows, calls, isUncomposed(focus));
   const byId = new Map(rows.map((row) => [row.id, row]));
   const order = seen.flatMap((id) => byId.get(id) ?? []);
   const known = roomAround(focus).isSteady ? [...order] : [];
@@ -129,7 +129,8 @@ export function enteredFirst({ state }: Sheet, rows: readonly Row[]): Row[] {
   return rows.toSorted((one, other) => Number(isEntered(other)) - Number(isEntered(one)));
 }
 
-function callersFirst(rows: readonly Row[], calls: readonly Call[]): Row[] {
+/** With `keepsCallsShort`, what a row calls comes before the rows that have nothing to do with it. */
+function callersFirst(rows: readonly Row[], calls: readonly Call[], keepsCallsShort: boolean): Row[] {
   const callsTo = groupBy(calls, ({ service }) => service);
   const visited = new Set<Row>();
   const order: Row[] = [];
@@ -143,7 +144,15 @@ function callersFirst(rows: readonly Row[], calls: readonly Call[]): Row[] {
       for (const { from } of callsTo.get(keyIn(service)) ?? []) visit(from);
     order.push(...neighbours);
   };
-  for (const row of [...rows.filter(({ services }) => services.some(hasNodePort)), ...rows]) visit(row);
+  const callsFrom = groupBy(keepsCallsShort ? calls : [], ({ from }) => from);
+  const calleesOf = (caller: Row): Row[] =>
+    (callsFrom.get(caller) ?? []).flatMap(({ service }) => rows.filter((row) => hasService(row, service)));
+  for (const row of rows) if (row.services.some(hasNodePort)) visit(row);
+  let followed = 0;
+  for (const row of rows) {
+    while (followed < order.length) for (const callee of calleesOf(order[followed++] as Row)) visit(callee);
+    visit(row);
+  }
   return order;
 }
 

@@ -84,8 +84,8 @@ const isComplete = (owner: KubernetesObject): boolean =>
 
 const sameName = (name: string): Owner['names'] => [name, name, name];
 
-/** The row has the rest of its name. `rs` is kubectl's own abbreviation. */
+/** The row has the rest of its name. `rs` is kubectl's own abbreviation, but a version alone says more than that. */
 function namesOf(kind: string, tag: string | undefined): Owner['names'] {
   const short = kind === 'ReplicaSet' ? 'RS' : kind;
-  return tag === undefined ? [kind, short, short] : [`${kind} ${tag}`, `${short} ${tag}`, tag];
+  return tag === undefined ? [kind, short, short] : [`${kind} ${tag}`, tag, tag];
 }

@@ -192,7 +192,9 @@ function whileStarting(member: Member): Member {
 function sayingsOf(state: ClusterState, component: Component, outage: string | undefined, parts: Parts): string[] {
   if (component === 'apiserver') {
     const host = foremost(replicasOf(state, component))?.host ?? '';
-    if (outage === undefined) return [upgradedServerOf(state, host, parts) ?? TEXT.plane.knows];
+    // The numbers of its replicas follow these words.
+    const usual = replicasOf(state, component).length > 1 ? TEXT.plane.replicas : TEXT.plane.knows;
+    if (outage === undefined) return [upgradedServerOf(state, host, parts) ?? usual];
     const time = clockText(Math.floor((state.now - lastRenewal(state)) / 1000));
     return [
       TEXT.plane.frozen(outage, time),

@@ -28,6 +28,7 @@ import { replicasOf } from '../../kit/status.ts';
 import { assumedImagesIn } from '../contents/assumed-images.ts';
 import { endpointsText, serviceLabel } from '../contents/bars.ts';
 import type { Contents } from '../contents/index.ts';
+import { writesRules } from '../contents/node-rules.ts';
 import type { Note } from '../contents/notes.ts';
 import { type NodeStatus, nodeCounts, nodeStatusesOf } from '../contents/records.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
@@ -70,7 +71,7 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   const line =
     process && replicas.length === 0
       ? addSwitch(sheet, { id, name, address: process.address }, header)
-      : { ...header, width: header.width - strip.width };
+      : { ...header, width: header.width - strip.width - (replicas.length > 0 ? GAP / 2 : 0) };
   const title = text(point(header.x + AFTER_ICON, centre(header).y), name, {
     width: line.width - AFTER_ICON,
     size: px(plane.nodes ? TYPE.l : TYPE.m),
@@ -80,9 +81,10 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   });
   const room = right(line) - right(boundsOf(title)) - 2 * GAP;
   const own: Note = { words: says[0] ?? '', short: says[1], shortest: says[2], colour: mode === 'down' ? BAD : SOFT };
+  const isAboutOthers = sheet.focus.step !== undefined || Boolean(sheet.focus.cause?.length);
   const news =
     (plane.nodes ? undefined : newsOfNodes(nodeStatusesOf(contents))) ??
-    (plane.nodes || plane.records ? assumedImagesIn(contents) : undefined);
+    ((plane.nodes || plane.records) && !isAboutOthers ? assumedImagesIn(contents) : undefined);
   const remark = mode === 'down' ? own : (news ?? own);
   if (mode === 'down') drawn.red.add(id);
   const tint = mode === 'down' ? BAD_SURFACE : isAbsent ? SUNKEN : ACTING_SURFACE;
@@ -197,14 +199,15 @@ export function addServiceRecord(
   const { ready, all } = countEndpoints(state, key);
   const dots = all <= MOST_DOTS ? endpointsOf(state, key).toSorted((one, other) => (one.ip < other.ip ? -1 : 1)) : [];
   const end = right(area) - dots.length * DOT_PITCH - (dots.length > 0 ? px(SPACE[1]) : 0);
-  const isWritten = contents.roles.concerns(key) && contents.roles.writesEndpoints;
+  // kube-proxy writes its rules from this record, so the step's path begins here.
+  const isLit = contents.roles.concerns(key) && (contents.roles.writesEndpoints || writesRules(sheet, contents));
   const isBad =
     contents.parts.has('causes') &&
     ready === 0 &&
     (all === 0 || contents.failures.has(key)) &&
     service.spec.selector !== undefined;
   const width = Math.max(0.5 * area.width, end - area.x - 70);
-  const [ink, soft] = row.stepsBack ? [SOFT, FAINT] : [INK, SOFT];
+  const [ink, soft] = row.stepsBack ? [SOFT, FAINT] : [INK, isBad ? INK : SOFT];
   const title =
     isListed && widthOf(`Service ${name}`, false, FINE) <= width
       ? text(leftOf(area), `Service ${name}`, { width, size: FINE, align: 'start', colour: soft })
@@ -217,7 +220,7 @@ export function addServiceRecord(
         });
   const isWhole = ready === all && all > 0;
   const whole = isWhole ? TEXT.service.endpoints(all) : endpointsText(state, service);
-  const colour = isBad ? BAD : isWritten ? BRAND : SOFT;
+  const colour = isBad ? BAD : isLit ? BRAND : SOFT;
   const status: Note = {
     words: whole,
     short: SHARED.summary.ready(ready, all),
@@ -228,7 +231,7 @@ export function addServiceRecord(
   const hasWords = !(isListed && isWhole && dots.length > 0);
   const start = end - (hasWords ? noteWidth(status, room) : 0);
   const drawing = [
-    isWritten && highlight(area),
+    isLit ? highlight(area) : isBad && isListed && highlight(area, BAD_SURFACE),
     title,
     hasWords && noteText(point(end, y), status, room, 'end'),
     dots.map(({ isReady, pod = '' }, i) => {

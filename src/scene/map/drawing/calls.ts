@@ -13,7 +13,7 @@ import { isOff } from '../contents/columns.ts';
 import { makesCall } from '../contents/order.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import { isUppermost, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
-import { CARD } from '../layout/rules.ts';
+import { CARD, opensBesideIn } from '../layout/rules.ts';
 import { showsStatus } from '../parts.ts';
 import { TEXT } from '../text.ts';
 import { fromSide, isDrawn } from './pipes.ts';
@@ -120,10 +120,11 @@ function trackOf(
   );
   const x = lane === undefined ? column.ruleX : column.area.x + lane;
   const end = lane === undefined ? [point(x, bar.y)] : fromSide(map, bar, x, column.ruleX);
-  const { form, cardWidth } = map.layout.rules;
+  const { cardWidth } = map.layout.rules;
   const mayOpen = from.bars.some(({ service }) => service === map.contents.service);
   const beside = column.area.x + CARD.margin + cardWidth + px(6);
-  if (form !== 'beside' || !mayOpen || from.isThin || beside > first.area.x) return [start, point(x, y), ...end];
+  if (!opensBesideIn(map.layout.rules, from) || !mayOpen || from.isThin || beside > first.area.x)
+    return [start, point(x, y), ...end];
   // It goes around the place in which the caller's own rule opens.
   const low = bottom(from.cells) - px(3);
   return [start, point(beside, y), point(beside, low), point(x, low), ...end];

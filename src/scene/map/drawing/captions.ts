@@ -234,7 +234,12 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
     showsName && nameShape(at, name, { width: room.width, align, colour }),
     upper && noteText(at, upper, room.width, align),
     lower?.colour === SOFT && lower.words === detail
-      ? text(shifted(at, 0, hasUpper ? PITCH : 0), detail, { width: room.width, size: FINE, colour: SOFT, align })
+      ? text(shifted(at, 0, hasUpper ? PITCH : 0), detail, {
+          width: room.width,
+          size: FINE,
+          colour: labels.includes(detail) ? INK : SOFT,
+          align,
+        })
       : lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
   ];
   const mayTravel = pod.pod.status?.phase === 'Pending';

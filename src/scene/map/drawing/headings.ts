@@ -270,7 +270,7 @@ function wordsOf(
       row.notes[0] ??
       waiting ??
       (isUnsaid ? { words: failing, colour: BAD } : caveat) ??
-      (isSaidOnce ? undefined : row.aside),
+      (isSaidOnce || row.stepsBack ? undefined : row.aside),
   };
 }
 

@@ -14,7 +14,7 @@ import { type Bar, hasRules, mismatchOf, missedLabels, serviceLabel } from '../c
 import { isOff } from '../contents/columns.ts';
 import type { Item } from '../layout/cells.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
-import { CARD } from '../layout/rules.ts';
+import { CARD, opensBesideIn } from '../layout/rules.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -125,18 +125,21 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
         fill: mix(BAD_SURFACE, 55, 'transparent'),
       });
     });
-  const leadsNowhere =
-    contents.parts.has('causes') &&
-    bar.ready.size === 0 &&
-    (contents.failures.has(bar.key) || isCalledInVain(map, bar));
   const body = hasRules(bar.service)
-    ? box(area, { radius: width / 2, fill: leadsNowhere ? FAILING_PIPE : pipeOf(hue), isSmooth: true })
+    ? box(area, { radius: width / 2, fill: leadsNowhere(map, bar) ? FAILING_PIPE : pipeOf(hue), isSmooth: true })
     : line(level, { stroke: pipeOf(hue), strokeWidth: width / 2, isDashed: true });
-  sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
+  // A drop may have another hue than its pipe, so it begins below it.
   for (const item of items) addDrop(map, row, bar, item, bendOf(item));
+  sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
   const isDeadEnd = isEntered && items.length === 0 && !isSigned && (contents.users?.served?.percent ?? 100) < 100;
   if (isDeadEnd) sheet.add(`lost/${bar.id}`, cross(point(layout.top.landings[0]?.x ?? area.x, bar.y), 17));
 }
+
+/** It has no ready endpoint, and somebody needs one. */
+export const leadsNowhere = (map: MapDrawing, bar: PlacedBar): boolean =>
+  map.contents.parts.has('causes') &&
+  bar.ready.size === 0 &&
+  (map.contents.failures.has(bar.key) || isCalledInVain(map, bar));
 
 export const hasRuleDots = ({ layout }: MapDrawing, bar: PlacedBar): boolean =>
   layout.hasRuleDots && !bar.isThin && hasRules(bar.service);
@@ -213,7 +216,7 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): SignRoom {
   // It lies across the gap between two nodes as far as their rules allow, because it belongs to neither.
   const isClear = bar.strip !== undefined && layout.rules.hasCards;
   const reach = (isClear ? PIPE : ruleReach(first.area.width)) + 4;
-  const mayBeCard = !isClear && (layout.rules.form === 'beside' || hasCard(map, row, bar));
+  const mayBeCard = !isClear && (opensBesideIn(layout.rules, row) || hasCard(map, row, bar));
   const start = mayBeCard ? first.area.x + CARD.margin + layout.rules.cardWidth + 6 : first.ruleX + reach;
   const next = second && (mayBeCard ? second.area.x + CARD.margin - 4 : second.ruleX - reach);
   const room = { ...strip, x: start, width: (next ?? right(strip)) - start };
@@ -266,7 +269,7 @@ function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
   const area = { ...room, x: clamp(x - width / 2, room.x, right(room) - width), width };
   const isNamed = layout.side !== 'plane' && contents.roles.concerns(key);
   const { y } = centre(area);
-  const ink = trouble ? BAD : INK;
+  const ink = trouble ? BAD : row.stepsBack ? SOFT : INK;
   const quiet = trouble ? BAD : SOFT;
   const [before, own, after] = form;
   const start = area.x + clamp((width - widthOf(own, true)) / 2, px(SPACE[2]), 13);

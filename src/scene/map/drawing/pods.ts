@@ -34,6 +34,8 @@ import { addWall, blockingWallOf } from './walls.ts';
 const DISK = 36;
 /** The least size of a tile that has room for each of these. */
 const LEAST = { restarts: 32, badge: 28, icon: 22 };
+/** The radius of a badge that has room for a cross inside a ring. */
+const LEAST_FOR_BOTH = 10;
 
 const volumesOf = (sheet: Sheet, { parts }: Contents, row: PlacedRow): LocalVolume[] =>
   parts.has('storage') ? row.related.flatMap(({ key }) => localVolumeOf(sheet.state, key) ?? []) : [];
@@ -109,7 +111,7 @@ function tileShape(area: Rect, look: Tile, tag: string | undefined, isWaiting: b
   const size = area.width;
   if (size < LEAST.icon) return tileBody(at, size, look.state, look.colour);
   const word = fitsOnTile(tag, size) ? tag : undefined;
-  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 80 }) as Drawing[];
+  const marks = tile(at, size, { ...look, word, keepsGlyph: size >= 80, keepsHue: tag !== undefined }) as Drawing[];
   // The ring of a wait takes the place of the tile's own badge.
   return isWaiting || size < LEAST.badge ? marks.slice(0, 2) : marks;
 }
@@ -137,6 +139,9 @@ function cornerBadge({ area, pods, isCount }: Item, wait: Wait | undefined): Dra
     ? point(right(area) + 1, area.y - 3)
     : point(right(area) - 0.08 * area.height, area.y + 0.08 * area.height);
   const radius = isCount || area.height < LEAST.badge ? 7 : clamp(area.height * 0.2, 10, 16);
+  // A failing pod keeps its cross, and the ring runs around that.
+  if (wait && pods[0].tile.state === 'failing' && radius >= LEAST_FOR_BOTH)
+    return [disc(at, radius + 3, { fill: SURFACE }), cross(at, radius - 1), ring(at, wait.share, radius + 1, 3)];
   if (wait) return [disc(at, radius + 1, { fill: SURFACE }), ring(at, wait.share, 0.68 * radius)];
   return pods.some(({ isFailing }) => isFailing) && cross(at, radius);
 }

@@ -11,7 +11,8 @@ import { text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { roleOf } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
-import { TARGET } from '../measures.ts';
+import { TARGET, widthOf } from '../measures.ts';
+import { isUncomposed } from '../parts.ts';
 import { SHARED } from '../text.ts';
 import type { MapDrawing } from './shared.ts';
 import { addSwitch } from './switches.ts';
@@ -29,7 +30,7 @@ const leads = (replica: ComponentView): boolean => replica.running && isLeader(r
 
 export function addReplicas(map: MapDrawing, name: string, replicas: readonly ComponentView[], strip: Rect): void {
   const { sheet, drawn } = map;
-  const places = placesOf(map, replicas, strip);
+  const { places, word } = placesOf(map, replicas, strip);
   for (const [i, replica] of replicas.entries()) {
     const { address, host, running } = replica;
     const area = places[i] as Rect;
@@ -37,7 +38,7 @@ export function addReplicas(map: MapDrawing, name: string, replicas: readonly Co
     const plate = switched === area && !hasPlate(map, host) ? addMemberPlug(map, host, area) : switched;
     if (!running) drawn.red.add(address);
     const label = `${SHARED.on(name, host)}, ${roleOf(replica)}`;
-    sheet.add(address, signOf(replica, plate, i + 1), {
+    sheet.add(address, leads(replica) && word ? wordSign(word, plate) : signOf(replica, plate, i + 1), {
       area: plate,
       layer: 'control',
       label,
@@ -64,23 +65,35 @@ function signOf(replica: ComponentView, place: Rect, number: number): Drawing {
   ];
 }
 
-/** The leader has room for its crown, unless that would move a switch or a plug when the leader changes. */
-function placesOf(map: MapDrawing, replicas: readonly ComponentView[], strip: Rect): Rect[] {
+const wordWidth = (word: string): number => widthOf(word, true, FINE) + px(4);
+
+const wordSign = (word: string, place: Rect): Drawing =>
+  text(centre(place), word, { width: wordWidth(word), size: FINE, colour: LOOKS.leader.ink, isBold: true });
+
+/**
+ * The leader has room for its `word` or else for its crown, unless that would move a switch or a plug when the leader
+ * changes. Lessons explain the crown, and keep it.
+ */
+function placesOf(map: MapDrawing, replicas: readonly ComponentView[], strip: Rect): { places: Rect[]; word?: string } {
   const { sheet } = map;
   const hasControls = replicas.some(
     ({ address, host }) =>
       sheet.isAskedFor(`switch/${address}`) || (!hasPlate(map, host) && sheet.offers(`plug/${host}`)),
   );
-  const widths = replicas.map((replica) => SIGN + 4 + (leads(replica) ? CROWN : 0));
+  const { leader } = SHARED.replica;
+  const hasWord = isUncomposed(sheet.focus) && replicas.length * (SIGN + 4) - SIGN + wordWidth(leader) <= strip.width;
+  const ofLeader = hasWord ? wordWidth(leader) : SIGN + CROWN;
+  const widths = replicas.map((replica) => (leads(replica) ? ofLeader : SIGN) + 4);
   const needed = widths.reduce((sum, width) => sum + width, 0);
-  if (hasControls || needed > strip.width) return columns(strip, replicas.length, 0);
+  if (hasControls || needed > strip.width) return { places: columns(strip, replicas.length, 0) };
   const spare = Math.min(TARGET - SIGN - 4, (strip.width - needed) / replicas.length);
   let { x } = strip;
-  return widths.map((least) => {
+  const places = widths.map((least) => {
     const width = least + spare;
     x += width;
     return rect(x - width, strip.y, width, strip.height);
   });
+  return { places, word: hasWord ? leader : undefined };
 }
 
 /** Returns what is left of the member's place. */

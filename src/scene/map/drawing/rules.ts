@@ -14,19 +14,28 @@ import { bottom, centre, clamp, inset, point, type Rect, rect, right } from '../
 import type { Action, Colour } from '../../kit/scene.ts';
 import { card } from '../../kit/sheet/component-card.ts';
 import { around, box, type Drawing, line } from '../../kit/sheet/marks.ts';
+import { cross } from '../../kit/sheet/shapes.ts';
 import { text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { isStarting } from '../../kit/trouble.ts';
 import { shortNodeName } from '../contents/node-names.ts';
-import { hasJustChanged, modeOn, type NodeRule, ruleOn, type SpelledRule, spelledOut } from '../contents/node-rules.ts';
+import {
+  hasJustChanged,
+  modeOn,
+  type NodeRule,
+  ruleOn,
+  type SpelledRule,
+  spelledOut,
+  writesRules,
+} from '../contents/node-rules.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
-import { CARD, cardHeight, linesIn } from '../layout/rules.ts';
+import { CARD, cardHeight, linesIn, opensBesideIn } from '../layout/rules.ts';
 import { fitting, PIPE, TARGET, widthOf } from '../measures.ts';
 import { TEXT } from '../text.ts';
 import { agentMode } from './agents.ts';
 import { thingsIn } from './free-room.ts';
-import { BEND, hasCard, hasRuleDots, ruleReach } from './pipes.ts';
+import { BEND, hasCard, hasRuleDots, leadsNowhere, ruleReach } from './pipes.ts';
 import { ruleLabel, ruleLine, ruleLineWidth, rulePaint, targetsShape, worstOf } from './rule-shapes.ts';
 import { hueIn } from './shapes.ts';
 import { areVersionsFirst, isSelected, type MapDrawing } from './shared.ts';
@@ -63,8 +72,11 @@ export function addRules(map: MapDrawing): void {
       });
       const isInFocus = bar.service === contents.service;
       const first = isInFocus || bar.strip ? firstToOpen(map, all) : undefined;
+      // If only other nodes had room to show a change, the users' rule would seem to have moved there.
+      const showsChanges =
+        isInFocus && (!first || writesRules(sheet, contents) || opening(map, first, true) !== undefined);
       for (const one of all) {
-        const hasNews = one.rule.staleSince !== undefined || (isInFocus && hasJustChanged(sheet, one.rule.node));
+        const hasNews = one.rule.staleSince !== undefined || (showsChanges && hasJustChanged(sheet, one.rule.node));
         const isWanted = one === first || (first !== undefined && layout.rules.hasCards && isEntered(map, one));
         const isHeld = areVersionsFirst(map, row) && one.rule.staleSince === undefined;
         const opened = !isHeld && (isWanted || hasNews) ? opening(map, one, isWanted) : undefined;
@@ -106,7 +118,7 @@ function cardOf({ layout }: MapDrawing, { strip, y }: PlacedBar, { area, ruleX }
 
 /** The most that a card may take, if it may open. */
 function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isWanted: boolean): Rect | undefined {
-  const { form, hasCards } = map.layout.rules;
+  const { hasCards } = map.layout.rules;
   const closed = cardOf(map, bar, column);
   if (column === map.layout.annex) return undefined;
   if (bar.strip) {
@@ -114,10 +126,13 @@ function roomToOpen(map: MapDrawing, { row, bar, column }: Placed, isWanted: boo
     const x = hasCards ? column.area.x + CARD.margin : closed.x;
     return hasCards || isWanted ? { ...closed, x, width, height: bar.strip.height } : undefined;
   }
-  if (form !== 'beside' || row.bars.some(({ y }) => y > bar.y)) return undefined;
+  if (!opensBesideIn(map.layout.rules, row) || row.bars.some(({ y }) => y > bar.y)) return undefined;
   const below = rect(closed.x, bottom(closed), closed.width + 4, bottom(row.cells) - bottom(closed));
   const isLast = row === map.layout.rows.at(-1);
-  const end = Math.min(bottom(below) - (isLast ? 0 : BELOW_CARD), ...thingsIn(map.sheet, below).map(({ y }) => y - 4));
+  const end = Math.min(
+    bottom(below) - (isLast || map.contents.calls.length === 0 ? 0 : BELOW_CARD),
+    ...thingsIn(map.sheet, below).map(({ y }) => y - 4),
+  );
   // That of the first row may also rise, where the API server's name leaves room in the nodes.
   const top = row === map.layout.rows[0] ? Math.min(closed.y, map.layout.grid.y + px(8)) : closed.y;
   const above = { ...closed, y: top, height: bottom(closed) - top };
@@ -219,6 +234,8 @@ function pillShape(map: MapDrawing, placed: Placed, room: Rect): Drawing {
   const edge = { fill: SURFACE, stroke: inkOf(hueIn(row, row.colour)), strokeWidth: px(1), isSmooth: true };
   const isRight = Boolean(rule.targets?.length) && rule.staleSince === undefined && worstOf(rule) === 'right';
   if (isRight && !isExplained(map, rule.node)) return box(around(at, JUNCTION), { ...edge, strokeWidth: px(2) });
+  if (rule.targets?.length === 0 && rule.staleSince === undefined && leadsNowhere(map, placed.bar))
+    return cross(at, PILL / 2);
   const { shape, width } = targetsShape(at, rule, dotColours(row), room.width);
   const isRefusing = rule.targets?.length === 0 && map.contents.failures.has(placed.bar.key);
   const usual = { stroke: isRefusing ? BAD : OUTLINE, isDashed: rule.targets === undefined };

@@ -26,8 +26,7 @@ export function arrowhead(tip: Point, colour: Colour): Drawing {
 const RING_STEPS = 24;
 
 /** A wait, with so much of its time gone. */
-export function ring(at: Point, share: number, radius = 8): Drawing {
-  const strokeWidth = 0.56 * radius;
+export function ring(at: Point, share: number, radius = 8, strokeWidth = 0.56 * radius): Drawing {
   const arc = Array.from({ length: Math.max(1, Math.round(share * RING_STEPS)) + 1 }, (_, i) => {
     const angle = (2 * Math.PI * i) / RING_STEPS;
     const [x, y] = [Math.sin(angle), -Math.cos(angle)].map((side) => Math.round(10 * radius * side) / 10);

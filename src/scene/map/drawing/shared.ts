@@ -9,6 +9,7 @@ import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { type TextOptions, text } from '../../kit/sheet/type.ts';
 import { roomAround } from '../../kit/staging.ts';
 import type { Contents } from '../contents/index.ts';
+import { writesRules } from '../contents/node-rules.ts';
 import type { Note } from '../contents/notes.ts';
 import { formsOfReason } from '../contents/reasons.ts';
 import type { Cell, Item } from '../layout/cells.ts';
@@ -55,9 +56,8 @@ export function areVersionsFirst({ sheet, contents, layout }: MapDrawing, { apps
   const isRolling = layout.rows.length === 1 && apps.some(({ revisions }) => revisions.length > 1);
   if (layout.rules.form !== 'beside' || !isRolling) return false;
   const isAskedAbout = ({ key }: PlacedBar): boolean => isSelected(sheet, key) || contents.roles.concerns(key);
-  const isOfNode = (node: string): boolean =>
-    isSelected(sheet, `Node//${node}`) || contents.roles.agentActs(`kube-proxy@${node}`, sheet.focus);
-  return roomAround(sheet.focus).isSteady === true && !bars.some(isAskedAbout) && !contents.nodes.some(isOfNode);
+  const isOfNodes = writesRules(sheet, contents) || contents.nodes.some((node) => isSelected(sheet, `Node//${node}`));
+  return roomAround(sheet.focus).isSteady === true && !bars.some(isAskedAbout) && !isOfNodes;
 }
 
 const RECOGNIZABLE = { words: 190, word: 100 };

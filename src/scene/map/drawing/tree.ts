@@ -29,9 +29,9 @@ const SWATCH = px(12);
 const AFTER_SWATCH = px(20);
 const APART = px(SPACE[3]);
 
-/** The ground of a line that Kubernetes is writing. */
-export const highlight = (area: Rect): Drawing =>
-  box(inset(area, -px(SPACE[2]), 0), { radius: px(RADIUS.m), fill: ACTING_SURFACE });
+/** The ground of a line that Kubernetes is writing, or in another colour of one that is wrong. */
+export const highlight = (area: Rect, fill: Colour = ACTING_SURFACE): Drawing =>
+  box(inset(area, -px(SPACE[2]), 0), { radius: px(RADIUS.m), fill });
 
 /** A Service and a workload stand out a little from what they own, where they have the room. */
 export const sizeOfTitle = (kind: string, name: string, room: number): number =>

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../model/lists.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
-import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { px } from '../../kit/sheet/units.ts';
 import { roomAround } from '../../kit/staging.ts';
@@ -41,6 +41,8 @@ const WORKLOAD_NAME = 72;
 const WIDEST_PITCH = 150;
 const NAMED_PITCH = px(72);
 const ROOMY = 214;
+/** A pod may come to stand below a card, which its badges must not touch. */
+const BELOW_CARD = px(12);
 const TWO_LINES = 2 * (LINE - 2);
 
 export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: CellRoom): Cell[] {
@@ -70,18 +72,41 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: Cel
     if (size === undefined || !open.includes(column)) return inCounts();
     // Later pods take the room below a lone row's card, so that the first stays beside it.
     const ordered = besideCard && room === whole && layout.rows.length === 1 ? own.toReversed() : own;
-    const usually = { column, ...tiled(id, ordered, row, room, size, { ruleX, indent: room === whole ? indent : 0 }) };
+    const lower = besideCard ? BELOW_CARD : 0;
+    const usually = {
+      column,
+      ...tiled(id, ordered, row, room, size, { ruleX, indent: room === whole ? indent : 0, lower }),
+    };
     if (!isUncomposed(sheet.focus)) return usually;
     // The pods move up to the rules, and then become counts, before a failing one loses its words.
     const words = Math.max(0, ...own.map(([{ word, tone }]) => (word && tone === BAD ? widthOf(word, true) : 0)));
     const staysPut = row.isThin || layout.isOnAxis || usually.items.every(({ caption }) => caption);
     if (words === 0)
       return staysPut || usually.summary?.y !== usually.items[0]?.area.y ? usually : packedLeft(usually, room);
-    if (roomForWords(usually) >= words) return usually;
+    if (roomForWords(usually) >= words) return withFailingLast(usually);
     const packed = packedLeft(usually, room);
     const forms = [usually, packed, ...(own.length > 2 ? [inCounts()] : [])];
-    return forms.find((one) => roomForWords(one) >= words) ?? forms.reduce(roomier);
+    return withFailingLast(forms.find((one) => roomForWords(one) >= words) ?? forms.reduce(roomier));
   });
+}
+
+/** Words that follow a line of pods are read as those of the last one. */
+function withFailingLast(cell: Cell): Cell {
+  const { items, summary } = cell;
+  const [first] = items;
+  if (!first || !summary || summary.y >= bottom(first.area) || items.some(({ area }) => area.y !== first.area.y))
+    return cell;
+  const fails = ({ pods: [{ word, tone }] }: Item): number => Number(word !== undefined && tone === BAD);
+  const gap = (items[1]?.area.x ?? 0) - right(first.area);
+  let { x } = first.area;
+  const sorted = items
+    .toSorted((one, other) => fails(one) - fails(other))
+    .map((item) => {
+      const area = { ...item.area, x };
+      x = right(area) + gap;
+      return { ...item, area };
+    });
+  return { ...cell, items: sorted };
 }
 
 const roomForWords = ({ items: [first], summary }: Cell): number => (summary ?? first?.caption)?.width ?? 0;
@@ -168,16 +193,17 @@ function tiled(
   row: PlacedRow,
   room: Rect,
   size: number,
-  { ruleX, indent }: { readonly ruleX: number | undefined; readonly indent: number },
+  { ruleX, indent, lower }: { readonly ruleX: number | undefined; readonly indent: number; readonly lower: number },
 ): Omit<Cell, 'column'> {
   const across = Math.min(groups.length, perLine(room, size));
   const lines = Math.ceil(groups.length / across);
-  const spare = Math.max(0, room.height - dropOf(row) - lines * (size + 4) - TWO_LINES - 2 * GAP);
+  const free = room.height - dropOf(row) - lines * (size + 4) - TWO_LINES;
+  const spare = Math.max(0, free - 2 * GAP);
   const top =
     room.y +
     (row.isThin
       ? Math.max(row.isStrung ? 0 : dropOf(row), (room.height - lines * (size + 4) + 4) / 2)
-      : dropOf(row) + 0.45 * spare);
+      : dropOf(row) + Math.max(0.45 * spare, Math.min(lower, free - GAP)));
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
   // They leave room for the ring around a pod, if they can.

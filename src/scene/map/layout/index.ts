@@ -65,7 +65,7 @@ export interface PlacedColumn extends Column {
 }
 
 const MOST_COLUMNS = 6;
-const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, forAll: 400, alone: 700 };
+const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, withDotsAndWords: 360, forAll: 400, alone: 700 };
 const PLANE = { least: 380, most: 600 };
 const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 402 };
 const ANNEX = 104;
@@ -96,13 +96,14 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
 
   const widthFor = (count: number): number => (end - start + gap) / clamp(count, 1, 4) - gap;
   const hasRoomForDots = widthFor(contents.nodes.length) >= COLUMN.withDots;
-  // Without a line below them, the pods' words need the room of the nodes' rules, unless a node is wide enough
-  // for both or the reader has asked for the rules.
-  const isCrowded =
+  // Without a line below them, the pods' words need the room of the rules' cards, and in a narrow node also that of
+  // their dots, unless the reader has asked for the rules.
+  const wordsComeFirst =
     isSteady === true &&
     sheet.choice('layers') === undefined &&
     widthFor(contents.nodes.length) < COLUMN.forAll &&
     height < ROOMY.lowMachinery + contents.plannedRows * ROOMY.row;
+  const isCrowded = wordsComeFirst && widthFor(contents.nodes.length) < COLUMN.withDotsAndWords;
   const hasRuleDots = !isCrowded && (needsRuleDots(contents) || (parts.has('rule-dots') && hasRoomForDots));
   const entry = entryBesideNodes(sheet, contents, hasRuleDots);
   const annexWidth = entry !== undefined && isBeside && plane?.machines.includes(entry) ? ANNEX : 0;
@@ -177,7 +178,13 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const beyond = { above: Math.max(0, head.recordsTop - leastTop), below: isBeside ? footAt(isLow) - nodesFoot : 0 };
   const headings = isShelfBelow && parts.has('workloads') ? contents.plannedRows * RECORD_PITCH : 0;
   const forRules = aboveFoot - leastTop - headings + (contents.plannedRows === 1 ? beyond.below : 0);
-  const rules = rulesLayoutOf(sheet, contents, { width: nodeWidth, height: forRules, isSnug: fit.isSnug, hasRuleDots });
+  const rules = rulesLayoutOf(sheet, contents, {
+    width: nodeWidth,
+    height: forRules,
+    isSnug: fit.isSnug,
+    hasRuleDots,
+    wordsComeFirst,
+  });
   const rowsRoom = { side, span, fit, rules, beyond };
   // On a steady map the top takes none of it, because the rows' height changes with their status.
   const spare = isSteady ? 0 : aboveFoot - rowsHeight(sheet, contents, rowsRoom);
@@ -195,7 +202,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const rowsEnd = Math.max(needed, sheet.height - below - plateHeight - foot);
   const plateY = rowsEnd + foot;
 
-  const isCentred = rules.hasCards && rules.form !== 'dots' && contents.plannedRows === 1;
+  const isCentred = rules.hasCards && !rules.isForStep && rules.form !== 'dots' && contents.plannedRows === 1;
   const isLoneBeside = isBeside && contents.plannedRows === 1 && rules.form === 'dots' && isUncomposed(sheet.focus);
   const isOnAxis =
     hasRuleDots &&

@@ -20,7 +20,7 @@ export interface PlacedMember extends Member {
 }
 
 /** A card of this height has a large badge, and room for two lines. */
-export const TALL_CARD = px(48);
+export const TALL_CARD = Math.round(px(48));
 /** From a card's text to its sides. */
 export const MARGIN = px(SPACE[2]) + 1;
 /** The width of a replica's place beside a name, alone and with a switch or a plug. */

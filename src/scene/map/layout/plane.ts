@@ -40,7 +40,9 @@ const AISLE = px(SPACE[8]);
 const FOR_USERS = px(300);
 const LEAST_PLATE = px(72);
 const ETCD_CAPTION = px(24);
+const ETCD_WITH_CAPTION = Math.round(px(60));
 const WITH_REPLICAS = px(52);
+const LEAST_WIRE = px(10);
 
 const inUnits = <Name extends string>(pixels: Record<Name, number>): Record<Name, number> =>
   Object.fromEntries(Object.entries<number>(pixels).map(([name, value]) => [name, Math.round(px(value))])) as Record<
@@ -49,8 +51,8 @@ const inUnits = <Name extends string>(pixels: Record<Name, number>): Record<Name
   >;
 
 /** The heights of the column's parts, from the top. */
-const ROOMY = inUnits({ margin: 16, rim: 12, card: 52, wire: 16, header: 44, foot: 38, link: 16, etcd: 60, base: 12 });
-const LOW = inUnits({ margin: 16, rim: 12, card: 36, wire: 12, header: 36, foot: 30, link: 10, etcd: 34, base: 8 });
+const ROOMY = inUnits({ margin: 8, rim: 12, card: 48, wire: 28, header: 44, foot: 38, link: 28, etcd: 48, base: 12 });
+const LOW = inUnits({ margin: 8, rim: 8, card: 36, wire: 24, header: 36, foot: 30, link: 10, etcd: 34, base: 8 });
 const LOWEST = { ...LOW, ...inUnits({ margin: 4, rim: 8, card: 32, wire: 10, header: 32 }) };
 
 /** A lesson and a slide are enlarged, and need their height for the records. */
@@ -63,7 +65,7 @@ function heightsIn({ focus }: Sheet, isLow: boolean): typeof ROOMY {
 function etcdHeightOf(sheet: Sheet, etcd: Member | undefined, isLow: boolean): number {
   const hasCaption =
     (etcd?.replicas.length ?? 0) > 1 && (!isLow || isFar(sheet.focus) || !roomAround(sheet.focus).isSteady);
-  return (hasCaption ? ROOMY : heightsIn(sheet, isLow)).etcd;
+  return hasCaption ? ETCD_WITH_CAPTION : heightsIn(sheet, isLow).etcd;
 }
 
 /** The control plane's left edge and its width. */
@@ -91,7 +93,9 @@ export function headOf(sheet: Sheet, plane: Plane, column: Column, isLow: boolea
 /** From the end of the records to the plates. */
 export function roomBelowRows(sheet: Sheet, { etcd }: Plane, isLow: boolean): number {
   const heights = heightsIn(sheet, isLow);
-  return heights.foot + (etcd ? heights.link + etcdHeightOf(sheet, etcd, isLow) : 0) + heights.base;
+  // The wire runs on through a caption.
+  const forEtcd = Math.max(heights.link + heights.etcd, LOW.link + etcdHeightOf(sheet, etcd, isLow));
+  return heights.foot + (etcd ? forEtcd : 0) + heights.base;
 }
 
 /** `frame` begins at the top of the API server, and ends below the plates. */
@@ -168,7 +172,7 @@ function above(sheet: Sheet, plane: Plane, frame: Rect, isLow: boolean): { membe
   const own = [...plane.controllers, ...(plane.cloudController ? [plane.cloudController] : [])];
   const hasReplicas = own.some(({ replicas }) => replicas.length > 0);
   const height = hasReplicas ? Math.max(card, WITH_REPLICAS) : card;
-  const line = rect(frame.x + PAD, frame.y - wire - height, frame.width - 2 * PAD, height);
+  const line = rect(frame.x + PAD, frame.y - Math.max(card + wire, height + LEAST_WIRE), frame.width - 2 * PAD, height);
   const cards = inLine(sheet, own, line, own.length > 2 ? px(6) : PAD, { fills: true }).map((member) => {
     const { area, replicas, badge } = member;
     const { x } = centre(area);

@@ -5,7 +5,7 @@ import { px } from '../../kit/sheet/units.ts';
 import { GAP } from '../measures.ts';
 import type { Layout, PlacedColumn } from './index.ts';
 import type { PlacedRow } from './rows.ts';
-import { CARD } from './rules.ts';
+import { CARD, opensBesideIn } from './rules.ts';
 
 export interface CellRoom {
   /** They run down the left side of each node. */
@@ -49,7 +49,7 @@ export function podRoomIn(layout: Layout, row: PlacedRow, column: PlacedColumn, 
   const usual = row.isStrung && area.width < WIDE_NODE ? 0 : row.isThin ? ofThin : Math.min(0.14 * whole.width, most);
   const isBelowDots = layout.hasRuleDots && !isBelowCards && !isIndented;
   const pastDots = isBelowDots ? Math.min(ruleX + INDENT.thin - whole.x, 0.3 * whole.width) : 0;
-  const opensRules = form === 'beside' && !row.isThin && !isPool;
+  const opensRules = opensBesideIn(layout.rules, row) && !row.isThin && !isPool;
   return {
     whole,
     besideCard: opensRules ? from(area.x + CARD.margin + cardWidth + px(given.hasCalls ? 14 : 6)) : undefined,

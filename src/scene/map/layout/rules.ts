@@ -1,4 +1,4 @@
-/** Where a node's rules stand. That follows the room and the workloads, and only on a slide what is happening. */
+/** Where a node's rules stand. That follows the room and the workloads, and only on a slide or in a low room what is happening. */
 
 import { clamp } from '../../kit/geometry.ts';
 import { SPACE } from '../../kit/scales.ts';
@@ -8,6 +8,7 @@ import { roomAround } from '../../kit/staging.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { hasRules } from '../contents/bars.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
+import { writesRules } from '../contents/node-rules.ts';
 import { presentsRules } from '../contents/presented-rules.ts';
 import { hasPods } from '../contents/rows.ts';
 import { BAR_PITCH, widthOf } from '../measures.ts';
@@ -26,6 +27,8 @@ export interface RulesLayout {
   readonly cardWidth: number;
   /** A node is wide enough for a card of its own. */
   readonly hasCards: boolean;
+  /** Only `row` has cards, and only for the step in which kube-proxy writes them. */
+  readonly isForStep?: boolean;
 }
 
 export interface RulesRoom {
@@ -35,6 +38,8 @@ export interface RulesRoom {
   readonly height: number;
   readonly isSnug: boolean;
   readonly hasRuleDots: boolean;
+  /** The pods' words stand beside them, where the cards would be. */
+  readonly wordsComeFirst: boolean;
 }
 
 export const CARD = { head: px(30), line: px(18.5), foot: px(5), padding: px(10), margin: px(SPACE[3]) };
@@ -49,13 +54,17 @@ const LEAST_AIR = px(5);
 export const cardHeight = (lines: number): number => CARD.head + (lines > 0 ? lines * CARD.line + CARD.foot : 0);
 export const linesIn = (height: number): number => Math.floor((height - CARD.head - CARD.foot + 0.01) / CARD.line);
 
+export const opensBesideIn = ({ form, row, isForStep }: RulesLayout, { id }: Pick<ShownRow, 'id'>): boolean =>
+  form === 'beside' && (!isForStep || row === id);
+
 export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom): RulesLayout {
   const { width, height, isSnug, hasRuleDots } = room;
   const { parts, rows, service } = contents;
   const { isSteady } = roomAround(sheet.focus);
   const cardWidth = Math.ceil(widthOf(USUAL_LINE, false, FINE) + 2 * CARD.padding + px(3));
   const withRules = rows.filter(({ bars }) => bars.some((bar) => hasRules(bar.service)));
-  const row = (!isSteady && withRules.find(({ bars }) => bars.some((bar) => bar.service === service))) || withRules[0];
+  const inFocus = withRules.find(({ bars }) => bars.some((bar) => bar.service === service));
+  const row = (!isSteady && inFocus) || withRules[0];
   const isWide = width >= CARD.margin + cardWidth + LEAST_BESIDE;
   const onPipe = { row: row?.id, strip: 0, air: 0, cardWidth, hasCards: isWide };
   if (row === undefined || !hasRuleDots || !parts.has('rules')) return { ...onPipe, form: 'dots' };
@@ -69,6 +78,10 @@ export function rulesLayoutOf(sheet: Sheet, contents: Contents, room: RulesRoom)
   const opensBeside = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.amongOthers));
   const isForced = (!isSteady || (count === 1 && presentsRules(sheet.focus))) && !opensBeside && count <= MOST_FORCED;
   const mayOpen = isWide && (isSnug || height >= count * (BAR_PITCH + PODS.least));
+  if (room.wordsComeFirst)
+    return mayOpen && inFocus && writesRules(sheet, contents)
+      ? { ...onPipe, row: inFocus.id, form: 'beside', isForStep: true }
+      : { ...onPipe, hasCards: false, form: 'dots' };
   if (!isPreferred && !isForced) return { ...onPipe, hasCards: mayOpen, form: mayOpen ? 'beside' : 'dots' };
 
   const replicas = replicasOf(sheet, row);

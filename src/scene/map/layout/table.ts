@@ -110,7 +110,7 @@ export function withTable(
   const branches = line
     ? shared.map((branch, i) => ({
         ...branch,
-        area: { ...line, x: line.x + (i * line.width) / 2, width: line.width / 2 },
+        area: { ...line, x: line.x + (i * line.width) / 2, width: line.width / 2 - (i === 0 ? AIR : 0) },
       }))
     : (tree ?? []).map((branch) => ({
         ...branch,
