@@ -11,3 +11,20 @@ export function onceForEach<Of extends object, Result>(work: (of: Of) => Result)
     return result;
   };
 }
+
+const MOST_TEXTS = 5_000;
+
+/** The same for a text, of which the latest few thousand are kept. A text that is made anew has to be hashed anew for every lookup. */
+/* @__NO_SIDE_EFFECTS__ */
+export function onceForText<Result>(work: (text: string) => Result): (text: string) => Result {
+  const results = new Map<string, Result>();
+  return (text) => {
+    let result = results.get(text);
+    if (result === undefined) {
+      result = work(text);
+      if (results.size >= MOST_TEXTS) results.clear();
+      results.set(text, result);
+    }
+    return result;
+  };
+}

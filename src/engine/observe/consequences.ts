@@ -145,6 +145,7 @@ export class Consequences implements Foresight {
         this.count?.();
         return pass.story?.see(message) === true;
       },
+      watchesUsers: () => pass.story?.watchesUsers !== false,
       takeOver: () => {
         pass.isAlone = true;
       },

@@ -1,4 +1,5 @@
 import { addressBits } from '../../model/api/cidr.ts';
+import { onceForText } from '../../model/once-for-each.ts';
 import type { Match, Packet, ToldRule } from '../../model/views/packet.ts';
 import { nodeTables, ruleText } from '../components/kube-proxy/iptables-save.ts';
 import { masqueradeSets } from '../components/kube-proxy/nftables-rules.ts';
@@ -73,9 +74,12 @@ export function chainsFor(filter: PacketFilter | null, cni: CniPart, { destinati
   let chains = fixedChains(filter, cni.podSubnet);
   if (filter !== null) {
     const { services } = filter;
-    const keys = [...services.keysBy('address', destination), ...services.keysBy('port', String(port))];
+    const byAddress = services.keysBy('address', destination);
+    const byPort = services.keysBy('port', String(port));
+    const either = byAddress.size > 0 ? byAddress : byPort;
     // Each goes in front, and iptables-save has them by name.
-    for (const key of keys.length > 1 ? [...new Set(keys)].sort().reverse() : keys)
+    const keys = byAddress.size + byPort.size > 1 ? [...new Set([...byAddress, ...byPort])].sort().reverse() : either;
+    for (const key of keys)
       chains = withService(chains, filter, services.get(key) as ServiceRules);
   }
   const hostPorts = cni.hostPortsAt(port);
@@ -132,6 +136,9 @@ const canMatch = ({ matches = [] }: Rule): boolean =>
 const isSettled = (one: Condition): boolean =>
   one.match === 'conntrack' ? one.states === 'NEW' && !one.not : ['comment', 'statistic', 'port'].includes(one.match);
 
+/** A rule's counter is found faster by the very same text than by an equal one. */
+const shared = onceForText((text) => text);
+
 /** Texts of the source are compared by identity, computed ones letter by letter. */
 const PROTOCOLS = ['tcp', 'udp'];
 export const TARGETS = new Set(['ACCEPT', 'DROP', 'REJECT', 'RETURN', 'MARK', 'MASQUERADE', 'DNAT']);
@@ -144,7 +151,7 @@ export function lineOf(
   below: Line | undefined,
 ): Line {
   const fact = Object.freeze((rule.written ?? rule.nft)?.fact ?? meaningOf(chain, rule));
-  const text = ruleText(chain, rule);
+  const text = shared(ruleText(chain, rule));
   const told = Object.freeze({ table, chain, text, fact });
   const ofPort = rule.matches?.find((one) => one.match === 'port');
   const { protocol = ofPort?.protocol, numgen, jump, mark, bit, isFullyRandom, isGoto } = rule;

@@ -1,7 +1,7 @@
+import { onceForText } from '../../model/once-for-each.ts';
 import type { Packet } from '../../model/views/packet.ts';
 import type { LookUp } from '../../model/views/users.ts';
 import { hasSynced } from '../api/client/index.ts';
-import { extended } from '../api/share.ts';
 import { aliasesOf, isOwnName, recordsOf } from '../components/coredns/records.ts';
 import { shuffled } from '../components/coredns/shuffle.ts';
 import type { CoreDnsState } from '../components/coredns/state.ts';
@@ -44,7 +44,8 @@ export function askNameServer(
   asksAAAA = false,
 ): LookUp | undefined {
   const { server, names, type } = question;
-  const address = `coredns@${machine}`;
+  const address = coreDnsOn(machine);
+  const random = (): number => kernel.randomOf(chancesOn(machine));
   const state = kernel.state<CoreDnsState>(address);
   const { runtime } = networkOf(kernel, machine);
   const container = runtime && listenerOf(containersAt(runtime, arrived.destination) ?? [], arrived.port, kernel.now);
@@ -55,7 +56,7 @@ export function askNameServer(
     if (state) kernel.update<CoreDnsState>(address, (draft) => void draft.answered++);
     const answer = search(
       question,
-      () => kernel.randomOf(`dns@${machine}`),
+      random,
       (name) => {
         const ask = (type: Question['type']) => {
           const inCluster = (own: string) => state && recordsOf(state.client, own, type);
@@ -70,19 +71,25 @@ export function askNameServer(
     return aliases.length > 0 ? { ...answer, aliases } : answer;
   }
   if (state === undefined) return undefined;
-  let answer: LookUp = { server, queries: 1, records: [], ttl: 0 };
+  const answer: { -readonly [Name in keyof LookUp]: LookUp[Name] } = { server, queries: 1, records: [], ttl: 0 };
   for (const [i, name] of (hasSynced(state.client) ? names : []).entries()) {
     kernel.update<CoreDnsState>(address, (draft) => void draft.answered++);
-    const kept = isOwnName(name) ? { ttl: TTL_MS / 1000 } : throughCache(state, `${type} ${name}`, kernel.now);
-    answer = extended(answer, { queries: i + 1, ...kept });
+    answer.queries = i + 1;
+    if (isOwnName(name)) answer.ttl = TTL_MS / 1000;
+    else Object.assign(answer, throughCache(state, `${type} ${name}`, kernel.now));
     const records = recordsOf(state.client, name, type);
     if (records === undefined) continue;
     const aliases = type === 'CNAME' ? [] : aliasesOf(state.client, name);
-    const found = shuffled(records, () => kernel.randomOf(`dns@${machine}`));
-    return extended(answer, { name, records: found, ...(aliases.length > 0 && { aliases }) });
+    answer.name = name;
+    answer.records = shuffled(records, random);
+    if (aliases.length > 0) answer.aliases = aliases;
+    break;
   }
   return answer;
 }
+
+const coreDnsOn = onceForText((machine) => `coredns@${machine}`);
+const chancesOn = onceForText((machine) => `dns@${machine}`);
 
 /** The resolver tries one name after the other. If none exists, a server's failure counts for more than its denial. */
 function search({ server, names }: Question, random: () => number, ask: (name: string) => DnsAnswer): LookUp {

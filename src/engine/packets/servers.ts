@@ -1,3 +1,4 @@
+import { onceForEach, onceForText } from '../../model/once-for-each.ts';
 import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
@@ -51,7 +52,7 @@ export function serverAt(
   const { runtime } = network;
   const own = network.isLocal(address) ? network.address : address;
   const container = runtime && listenerOf(containersAt(runtime, own) ?? [], port, kernel.now, isLoopback, transport);
-  if (container !== undefined) return `${container.id} ${container.startedAt} ${port}`;
+  if (container !== undefined) return nameOfServer(container, port);
   if (transport) return undefined;
   const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
   if (apiServer) return `${API_SERVER} ${apiServer.startedAt} ${port}`;
@@ -64,7 +65,21 @@ export function serverAt(
   return `${PROXY} ${proxy.startedAt} ${port}`;
 }
 
-const idOf = (server: string): string => server.slice(0, server.indexOf(' '));
+const namesOf = onceForEach((_: Container) => new Map<number, string>());
+
+/** Each request looks its container up by this name several times, so it is made once. */
+function nameOfServer(container: Container, port: number): string {
+  const names = namesOf(container);
+  if (!names.has(port)) names.set(port, `${container.id} ${container.startedAt} ${port}`);
+  return names.get(port) as string;
+}
+
+const partsOf = onceForText((server) => {
+  const [id = '', startedAt] = server.split(' ');
+  return { id, startedAt: Number(startedAt) };
+});
+
+const idOf = (server: string): string => partsOf(server).id;
 
 const PROXY = 'kube-proxy';
 /** Of a managed control plane, which runs in no container. */
@@ -82,12 +97,10 @@ const UNKNOWN_SPEECH: HttpAnswer = { ...OF_WORLD, body: '' };
 
 /** Whether that very process still runs. */
 export function isServing(kernel: Kernel, machine: string, server: string): boolean {
-  const id = idOf(server);
-  const startedAt = server.slice(id.length + 1, server.lastIndexOf(' '));
-  if (id === PROXY || id === API_SERVER)
-    return String(kernel.processes.get(`${id}@${machine}`)?.startedAt) === startedAt;
+  const { id, startedAt } = partsOf(server);
+  if (id === PROXY || id === API_SERVER) return kernel.processes.get(`${id}@${machine}`)?.startedAt === startedAt;
   const container = networkOf(kernel, machine).runtime?.containers.get(id);
-  return container?.state === 'RUNNING' && String(container.startedAt) === startedAt;
+  return container?.state === 'RUNNING' && container.startedAt === startedAt;
 }
 
 /** Marks a failure at an address whose container the kernel has killed for lack of memory, and that does not serve again yet. */

@@ -8,7 +8,8 @@ import { resumeProbesOn } from './steady-probes.ts';
 
 /** A TCP connection is taken to be closed at once. One that nobody has answered waits for its handshake. */
 function timeoutFor({ protocol }: Packet, isAnswered: boolean): Timeout {
-  if (protocol === 'udp' || protocol === 'icmp') return `${protocol}_timeout`;
+  if (protocol === 'udp') return 'udp_timeout';
+  if (protocol === 'icmp') return 'icmp_timeout';
   return isAnswered ? 'tcp_timeout_time_wait' : 'tcp_timeout_syn_sent';
 }
 

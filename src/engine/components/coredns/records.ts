@@ -1,4 +1,5 @@
 import type { EndpointSlice, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { onceForText } from '../../../model/once-for-each.ts';
 import type { ClientState } from '../../api/client/index.ts';
 import type { RecordType } from '../../os/network/messages.ts';
 import { outsideAddresses } from '../../os/network/outside-names.ts';
@@ -11,7 +12,17 @@ const MAX_ALIASES = 8;
 const WHOLE_WEIGHT = 100;
 
 /** Whether CoreDNS answers for a name itself, without asking the world outside. */
-export const isOwnName = (name: string): boolean => name.toLowerCase().endsWith(`.${ZONE}`) || name.endsWith(REVERSE);
+export const isOwnName = (name: string): boolean => readName(name).isInZone || name.endsWith(REVERSE);
+
+/** `[HOST.]SERVICE.NAMESPACE.svc.cluster.local`. Names know no case. */
+const readName = onceForText((asked) => {
+  const name = asked.toLowerCase();
+  const [kind, namespace = '', service = '', host] = name
+    .slice(0, -ZONE.length - 1)
+    .split('.')
+    .reverse();
+  return { name, isInZone: name.endsWith(`.${ZONE}`), kind, namespace, service, host, key: `${namespace}/${service}` };
+});
 
 /** The data of one record, as `dig +short` prints it: an address, `0 100 80 web.shop.svc.cluster.local`, a name. */
 type Records = readonly string[];
@@ -21,11 +32,10 @@ type Records = readonly string[];
  * Source: coredns plugin/kubernetes/kubernetes.go, kubernetes/dns docs/specification.md.
  */
 export function recordsOf(client: ClientState, asked: string, type: RecordType): Records | undefined {
-  // Names know no case.
-  const name = asked.toLowerCase();
+  const { name } = readName(asked);
   if (name.endsWith(REVERSE)) return type === 'PTR' ? namesOf(client, name) : undefined;
   if (type === 'CNAME' && aliasesOf(client, name).length > 0) return aliasesOf(client, name).slice(0, 1);
-  const ports = portRecords(client, name);
+  const ports = name.startsWith('_') ? portRecords(client, name) : undefined;
   if (ports !== undefined) return type === 'SRV' ? ports : [];
   const addresses = resolve(client, name);
   if (type === 'SRV' && addresses !== undefined && isOwnName(name)) return srvRecords(client, name, () => true) ?? [];
@@ -34,17 +44,17 @@ export function recordsOf(client: ClientState, asked: string, type: RecordType):
 
 /** The names that an ExternalName Service leads to, one after the other. */
 export function aliasesOf(client: ClientState, asked: string, count = 0): string[] {
-  const name = asked.toLowerCase();
-  const { type, externalName = '' } = (name.endsWith(`.${ZONE}`) && partsOf(client, name).found?.spec) || {};
+  const { type, externalName = '' } = serviceNamed(client, asked)?.spec ?? {};
+  if (type !== 'ExternalName' || count >= MAX_ALIASES) return [];
   const target = externalName.replace(/\.$/, '');
-  return type === 'ExternalName' && count < MAX_ALIASES ? [target, ...aliasesOf(client, target, count + 1)] : [];
+  return [target, ...aliasesOf(client, target, count + 1)];
 }
 
 /** Addresses of a full name; undefined when it does not exist. */
 export function resolve(client: ClientState, asked: string, aliases = 0): readonly string[] | undefined {
-  const name = asked.toLowerCase();
-  if (!name.endsWith(`.${ZONE}`)) return outsideAddresses(name);
-  const { kind, namespace, service, host, found } = partsOf(client, name);
+  const { name, isInZone, kind, namespace, service, host, key } = readName(asked);
+  if (!isInZone) return outsideAddresses(name);
+  const found = serviceNamed(client, name);
   if (kind === 'pod') return client.informers.namespaces?.objects.has(namespace) ? podAddress(service) : undefined;
   if (found === undefined) return undefined;
   const { type, externalName = '', clusterIP = '', publishNotReadyAddresses = false } = found.spec ?? {};
@@ -52,19 +62,15 @@ export function resolve(client: ClientState, asked: string, aliases = 0): readon
     return aliases < MAX_ALIASES ? resolve(client, externalName.replace(/\.$/, ''), aliases + 1) : undefined;
   // A pod behind a Service can be named, whether the Service is headless or not.
   if (clusterIP !== 'None' && host === undefined) return clusterIP === '' ? undefined : [clusterIP];
-  const pods = podsBehind(client, `${namespace}/${service}`, publishNotReadyAddresses);
+  const pods = podsBehind(client, key, publishNotReadyAddresses);
   const addresses = pods.filter((pod) => host === undefined || host === pod.host).map(({ ip }) => ip);
   return addresses.length > 0 ? addresses : undefined;
 }
 
-/** `[HOST.]SERVICE.NAMESPACE.svc.cluster.local`, with the Service if there is one. */
-function partsOf(client: ClientState, name: string) {
-  const [kind, namespace = '', service = '', host] = name
-    .slice(0, -ZONE.length - 1)
-    .split('.')
-    .reverse();
-  const found = client.informers.services?.objects.get(`${namespace}/${service}`) as Service | undefined;
-  return { kind, namespace, service, host, found: kind === 'svc' && service !== '' ? found : undefined };
+function serviceNamed(client: ClientState, name: string): Service | undefined {
+  const { isInZone, kind, service, key } = readName(name);
+  if (!isInZone || kind !== 'svc' || service === '') return undefined;
+  return client.informers.services?.objects.get(key) as Service | undefined;
 }
 
 function podAddress(dashed: string): string[] | undefined {
@@ -100,12 +106,12 @@ function portRecords(client: ClientState, name: string): Records | undefined {
 
 /** For those ports of a Service: one record each, or of a headless one, one for each of its pods. */
 function srvRecords(client: ClientState, name: string, isMeant: (line: ServicePort) => boolean): Records | undefined {
-  const { namespace, service, found } = partsOf(client, name);
+  const found = serviceNamed(client, name);
   const lines = found?.spec?.ports?.filter(isMeant) ?? [];
   if (lines.length === 0) return undefined;
   const targets = lines.flatMap(({ name: port = '', protocol = 'TCP', port: number }) => {
     if (found?.spec?.clusterIP !== 'None') return [`${number} ${name}`];
-    const pods = podsBehind(client, `${namespace}/${service}`, found.spec.publishNotReadyAddresses === true);
+    const pods = podsBehind(client, readName(name).key, found.spec.publishNotReadyAddresses === true);
     return pods.map(({ host, ports }) => `${ports.get(`${port} ${protocol}`)} ${host}.${name}`);
   });
   return targets.map((target) => `0 ${Math.floor(WHOLE_WEIGHT / targets.length)} ${target}`);

@@ -1,3 +1,4 @@
+import { onceForEach } from '../../../model/once-for-each.ts';
 import { parseJson } from '../../api/json.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Route } from '../../os/cri/image-description.ts';
@@ -69,10 +70,13 @@ const standIn = (body: string): HttpAnswer => ({ status: 200, body, headers: STA
 const agentOf = ({ headers }: Incoming): string => headers?.['user-agent'] ?? '-';
 const isProbe = (request: Incoming): boolean => agentOf(request).startsWith('kube-probe');
 
+const countsRequests = onceForEach((routes: readonly Route[]): boolean =>
+  routes.some(({ every, body, log }) => every || `${body}${log}`.includes('{requests}')),
+);
+
 function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
   const { state, row, request, upMs, at, upstream } = exchange;
-  const isCounted =
-    !isProbe(request) && routes.some(({ every, body, log }) => every || `${body}${log}`.includes('{requests}'));
+  const isCounted = !isProbe(request) && countsRequests(routes);
   const requests = (row.requests ?? 0) + (isCounted && !upstream ? 1 : 0);
   if (requests !== (row.requests ?? 0)) state.containers.set(row.id, { ...row, requests });
   const path = request.path.replace(/\?.*/, '');

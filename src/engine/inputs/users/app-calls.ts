@@ -4,7 +4,7 @@
  */
 
 import { callId } from '../../../model/apps/calls.ts';
-import { onceForEach } from '../../../model/once-for-each.ts';
+import { onceForEach, onceForText } from '../../../model/once-for-each.ts';
 import { type CallTally, callsForAll, type Failure, type OptionalCall } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { NOWHERE, type Target } from '../../packets/target.ts';
@@ -83,7 +83,7 @@ function noteOptional(users: Users, { from, calls, optional }: Plan, now: number
   if (optional.length === 0 && users.optionalCalls === undefined) return;
   users.optionalCalls ??= {};
   for (const { id } of calls) delete users.optionalCalls[id];
-  for (const to of optional) users.optionalCalls[callId(from, to)] = { from, to, lastAt: now };
+  for (const to of optional) users.optionalCalls[idOfCall(from)(to)] = { from, to, lastAt: now };
 }
 
 const nameKeyOf = onceForEach(({ source, host }: Target): string => `${source} ${host}`);
@@ -124,21 +124,18 @@ export function endCall(usersState: UsersState, ended: Request, call: AppCall): 
 export const failedCallOf = ({ calls }: Request): Request | undefined => calls?.find(({ end }) => end !== 'answered');
 
 function countCall(users: Users, { end, endsAt, failure, inner }: Request, { from, to }: AppCall): void {
-  const id = callId(from, to);
+  const id = idOfCall(from)(to);
   const { made = 0, failed = 0, recent = [], failure: before } = users.calls?.[id] ?? {};
   const isFailed = end !== 'answered';
   const latest = isFailed ? (inner?.failure ?? failure) : before;
   users.calls ??= {};
-  users.calls[id] = {
-    from,
-    to,
-    made: made + 1,
-    failed: failed + Number(isFailed),
-    lastAt: endsAt ?? 0,
-    recent: [...recent.slice(1 - RECENT), isFailed],
-    ...(latest && { failure: latest }),
-  };
+  const results = recent.slice(1 - RECENT);
+  results.push(isFailed);
+  const tally = { from, to, made: made + 1, failed: failed + Number(isFailed), lastAt: endsAt ?? 0, recent: results };
+  users.calls[id] = latest ? Object.assign(tally, { failure: latest }) : tally;
 }
+
+const idOfCall = onceForText((from) => onceForText((to) => callId(from, to)));
 
 /** Results older than this, and than a few of the users' intervals, no longer say how a call fares. */
 const STALE_MS = 10_000;

@@ -3,13 +3,15 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { callId } from '../../../model/apps/calls.ts';
-import type { PastCall, PodCall } from '../../../model/apps/needed-calls.ts';
+import type { PodCall } from '../../../model/apps/needed-calls.ts';
 import type { PodContents } from '../../../model/apps/pod-contents.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import type { Failure, UsersSpec } from '../../../model/views/users.ts';
 import type { Sandbox } from '../../components/runtime/state.ts';
+import { readFrom } from '../../../model/objects/remembered.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { callsIn, contentsOf } from '../../packets/pod-contents.ts';
 import type { Site } from '../../packets/site.ts';
@@ -49,38 +51,60 @@ export function targetOfCall(call: PlannedCall, site: Site): Target | Failure {
   return call.isLoopback && !('because' in target) ? { ...target, isLoopback: true } : target;
 }
 
-interface Plans {
-  /** All that the plans follow from, apart from what the pods have. */
-  readonly basis: readonly unknown[];
-  readonly byPod: Map<string, Plan | undefined>;
+interface KeptPlan {
+  readonly plan: Plan | undefined;
+  holds(store: ObjectStore): boolean;
+  /** Of etcd's data when it was last seen to hold. */
+  revision: number | undefined;
 }
+
+interface Plans {
+  /** All that the plans follow from, apart from the objects and what the pods have. */
+  readonly store: object | undefined;
+  readonly spec: UsersSpec;
+  readonly pastCalls: UsersState['pastCalls'];
+  readonly byPod: Map<string, KeptPlan>;
+}
+
+/** Pods come and go, so all plans are forgotten when there are so many. */
+const MOST_PLANS = 2_000;
 
 const plans = new WeakMap<Users, Plans>();
 
-/** It is worked out again only after a write to the cluster, or to the pod's files. */
+/** It is worked out again only after a write to an object that it follows from, or to the pod's files. */
 export function planOf(site: Site, { pastCalls }: UsersState, users: Users, podKey: string): Plan | undefined {
   const store = site.store();
-  const basis = [store, store?.revision, users.spec, pastCalls];
+  const { spec } = users;
   let known = plans.get(users);
-  if (!known?.basis.every((one, index) => one === basis[index])) {
-    known = { basis, byPod: new Map() };
+  if (known?.spec !== spec || known.store !== store || known.pastCalls !== pastCalls || known.byPod.size > MOST_PLANS) {
+    known = { store, spec, pastCalls, byPod: new Map() };
     plans.set(users, known);
   }
-  const before = known.byPod.get(podKey);
-  if (before && before.contents === contentsOf(site.kernel, before.pod)) return before;
-  const pod = objectAt(site, podKey) as Pod | undefined;
-  const from = pod && workloadOf(site, pod);
-  if (pod === undefined || from === undefined) return undefined;
-  const plan = planFromPod(site, users, pod, from, pastCalls?.[from] ?? []);
-  known.byPod.set(podKey, plan);
+  const revision = store?.revision;
+  const kept = known.byPod.get(podKey);
+  if (kept?.plan && (kept.revision === revision || kept.holds(site))) {
+    kept.revision = revision;
+    if (kept.plan.contents === contentsOf(site.kernel, kept.plan.pod)) return kept.plan;
+  }
+  const { result: plan, holds } = readFrom(site, (objects) => planFromPod(site.kernel, objects, spec, podKey, pastCalls));
+  known.byPod.set(podKey, { plan, holds, revision });
   return plan;
 }
 
 const LOOPBACK = /^(?:localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0)$/;
 
-function planFromPod(site: Site, { spec }: Users, pod: Pod, from: string, made: readonly PastCall[]): Plan {
-  const contents = contentsOf(site.kernel, pod);
-  const all = contents ? callsIn(site, pod, from, contents, made) : [];
+function planFromPod(
+  kernel: Kernel,
+  store: ObjectStore,
+  spec: UsersSpec,
+  podKey: string,
+  pastCalls: UsersState['pastCalls'],
+): Plan | undefined {
+  const pod = objectAt(store, podKey) as Pod | undefined;
+  if (pod === undefined) return undefined;
+  const from = workloadOf(store, pod);
+  const contents = contentsOf(kernel, pod);
+  const all = contents ? callsIn(store, pod, from, contents, pastCalls?.[from] ?? []) : [];
   const switchOf = (service = ''): boolean | undefined => spec.callSwitches?.[callId(from, service)];
   const isMade = ({ service, past, isNeeded }: PodCall): boolean =>
     switchOf(service) ?? switchOf(past?.service) ?? isNeeded;
@@ -89,7 +113,7 @@ function planFromPod(site: Site, { spec }: Users, pod: Pod, from: string, made: 
     const alias = pod.spec.hostAliases?.find(({ hostnames }) => hostnames?.includes(host))?.ip;
     const isLoopback = LOOPBACK.test(alias ?? host);
     const destination = (isLoopback ? pod.status?.podIP : alias) ?? host;
-    const service = objectAt(site, to) as Service | undefined;
+    const service = objectAt(store, to) as Service | undefined;
     const worked = past?.service === to ? past.worked : undefined;
     return {
       id: callId(from, to),
@@ -104,9 +128,9 @@ function planFromPod(site: Site, { spec }: Users, pod: Pod, from: string, made: 
   return { from, calls, optional, pod, contents };
 }
 
-function objectAt(site: Site, key: string): KubernetesObject | undefined {
+function objectAt(store: ObjectStore, key: string): KubernetesObject | undefined {
   const { kind, namespace, name } = splitKey(key);
-  return site.get(kind, namespace, name);
+  return store.get(kind, namespace, name);
 }
 
 /** The key of the outermost workload that owns a pod. */

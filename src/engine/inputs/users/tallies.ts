@@ -52,10 +52,12 @@ export function heldUpOf({ id }: Users, { underWay }: UsersState): Pick<Tallies,
   const hanging = new Map<Request, string>();
   const stalled = new Map<number, Request>();
   const rootOf = ({ call }: Request): Request | undefined => call && underWay.get(String(call.root));
+  let root: Request | undefined;
   for (const lost of underWay.values()) {
     if (!lost.isLost) continue;
     const { users, call } = lost;
-    const root = rootOf(lost);
+    // The calls for one request mostly follow each other.
+    if (call?.root !== root?.id) root = rootOf(lost);
     if (users === id && call && root && root.outer === undefined && !root.isLost) hanging.set(root, call.to);
     let first = lost;
     let isPassedOn = passedOnFor(lost) !== undefined;

@@ -1,7 +1,9 @@
 /** Answers what a change leads to, by running a cluster with it and without it. */
 import type { Answer, Clause } from '../../../model/protocol/answer.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { LARGE } from '../../../model/runs/sizes.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
+import { deepEqual, without } from '../../api/share.ts';
 import { truthOf } from './conditions.ts';
 import { differencesOf } from './differences.ts';
 import { outagesOf } from './infrastructure.ts';
@@ -57,7 +59,7 @@ export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onCh
 
   const unchanged = new Recording(before, start);
   if (unchanged.hasTimedWork) yield* unchanged.pass(times.until);
-  else if (!isAtRest(before, start)) yield* unchanged.rest();
+  else if (!(yield* staysAsItIs(unchanged))) yield* unchanged.rest();
   yield* unchanged.look();
 
   const told = [...ofSteps, ...(yield* differencesOf(changed, unchanged))];
@@ -78,11 +80,21 @@ export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onCh
   return { ...times, findings, clauses: withShortNames(whole, said).sort((a, b) => a.at - b.at) };
 }
 
-/** Left alone, such a cluster stays as it is, so it need not be run. */
-const isAtRest = (copy: Copy, { findings, health, users }: Look): boolean =>
+/** Such a cluster need not be run. A finding may be about to change, which a run without the users shows. */
+function* staysAsItIs(recording: Recording): Generator<void, boolean> {
+  const { copy, start } = recording;
+  if (!isAtRest(copy, start)) return false;
+  if (start.findings.length === 0) return true;
+  const later = copy.isAsked ? yield* recording.quietFuture() : undefined;
+  return later !== undefined && deepEqual(later.examine().findings.map(withoutChain), start.findings.map(withoutChain));
+}
+
+/** A chain ends with the users, if there are any. */
+const withoutChain = (finding: Finding): object => without(finding, 'chain');
+
+const isAtRest = (copy: Copy, { health, users }: Look): boolean =>
   copy.settled &&
   copy.nextFaultAt === undefined &&
-  findings.length === 0 &&
   health.every(({ state }) => state === 'works') &&
   users.every(({ total, seconds }) => total.answered > 0 && seconds.every((second) => unansweredOf(second) === 0));
 

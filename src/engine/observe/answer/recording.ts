@@ -6,8 +6,9 @@ import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
-import type { Speaker } from '../../../words/facts.ts';
+import type { RequestCause, Speaker } from '../../../words/facts.ts';
 import type { EtcdEvent } from '../../components/etcd/messages.ts';
+import { endUsers } from '../../inputs/users/begin.ts';
 import { componentOf, hostOf, type Message } from '../../kernel/types.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { health } from '../health.ts';
@@ -73,6 +74,8 @@ export interface Onlooker {
   begin(copy: Copy): void;
   /** Says whether it has seen enough. */
   see(message: Message): boolean;
+  /** Whether it still waits to see how the users fare. */
+  watchesUsers(): boolean;
   /** The recording has no more use for that copy, so the onlooker has to advance it. */
   takeOver(): void;
 }
@@ -111,6 +114,7 @@ export class Recording {
   private onlooker: Onlooker | undefined;
   /** When it is worth asking again whether anything is going to happen. */
   private scoutsAt = 0;
+  private hasQuietFuture = false;
   private userNames: readonly string[] = [];
   private countBefore = { sent: 0, failed: 0 };
   private newsAt: number;
@@ -188,31 +192,52 @@ export class Recording {
       const isQuiet = copy.now - this.newsAt >= QUIET_MS && copy.settled && !this.hasTimedWork;
       const isOver = copy.now >= Math.max(began, this.stepTimes.at(-1) ?? began) + HORIZON_MS;
       if (!isFaultDue && (isQuiet || isOver)) return;
-      if (!isFaultDue && this.areUsersIdle && (yield* this.staysQuiet())) return;
+      if (!isFaultDue && this.areUsersIdle && (yield* this.quietFuture())) {
+        this.hasQuietFuture = true;
+        break;
+      }
       yield* this.tick(Number.POSITIVE_INFINITY);
     }
+    if (this.onlooker === undefined || !this.hasQuietFuture) return;
+    // The onlooker waits out the silence too, without the users. No act stops them, because it would tell of that.
+    const state = this.copy.usersState();
+    this.part();
+    if (state) endUsers(state, undefined);
   }
 
-  /** Whether there are users, and nothing has happened to them or to the cluster for a while. */
+  /** Whether there are users, and for a while nothing has changed for them or in the cluster. */
   private get areUsersIdle(): boolean {
     const { copy, requests } = this;
     const since = copy.now - USERS_QUIET_MS;
-    if (this.onlooker || !copy.isAsked || !copy.settled || this.newsAt > since || copy.now < this.scoutsAt)
-      return false;
+    if (!copy.isAsked || this.newsAt > since || copy.now < this.scoutsAt) return false;
     const before = requests.findLast(({ at }) => at <= since);
-    return before !== undefined && before.failed === requests.at(-1)?.failed && !this.hasTimedWork;
+    const last = requests.at(-1);
+    if (before === undefined || last === undefined || this.onlooker?.watchesUsers() || this.hasTimedWork) return false;
+    if (!copy.settled && (this.quietUntil > copy.now + QUIET_MS || this.awaitsEviction)) return false;
+    const failed = last.failed - before.failed;
+    // A queue may still drain, but a missing name or endpoint only returns with a write.
+    const allFail = failed >= last.sent - before.sent - 1;
+    return failed === 0 || (allFail && isLasting(this.failures.mainCause(since)));
   }
 
-  /** Waits for the rest of the quiet time in a copy without users, which costs a fraction. */
-  private *staysQuiet(): Generator<void, boolean> {
+  /** The recording ends then, unless there is news. A timer may ring for nothing. */
+  private get quietUntil(): number {
+    let until = this.newsAt + QUIET_MS;
+    for (const { dueAt } of this.copy.kernel.agenda.pendingNews()) until = Math.max(until, dueAt);
+    return until;
+  }
+
+  /** The cluster at the end of the quiet time, if nothing happens until then. It runs without users, which costs a fraction. */
+  *quietFuture(): Generator<void, Copy | undefined> {
     const scout = new Recording(this.copy.fork(), this.start);
     const { newsAt } = scout;
     scout.healthChanges.push(...this.healthChanges);
     scout.userNames = [];
     scout.copy.stopAsking();
-    yield* scout.pass(this.newsAt + QUIET_MS, () => scout.newsAt > newsAt);
+    yield* scout.pass(this.quietUntil, () => scout.newsAt > newsAt);
     this.scoutsAt = scout.copy.now + USERS_QUIET_MS;
-    return scout.newsAt === newsAt && scout.copy.settled && scout.healthChanges.length === this.healthChanges.length;
+    const isQuiet = scout.newsAt === newsAt && scout.healthChanges.length === this.healthChanges.length;
+    return isQuiet && scout.copy.settled ? scout.copy : undefined;
   }
 
   /** The same before a further step, which need not wait for what only retries, or runs on a schedule. */
@@ -241,6 +266,11 @@ export class Recording {
     this.userNames = this.copy.users().flatMap(({ name, isAsking, isScript }) => (isAsking && !isScript ? name : []));
     const total = this.copy.shownTotal(this.userNames);
     this.countBefore = { sent: total.sent - sent, failed: unservedOf(total) - failed };
+  }
+
+  /** Nothing but periodic work is left, or else only timers that ring for nothing. */
+  get isSettled(): boolean {
+    return this.hasQuietFuture || this.copy.settled;
   }
 
   get hasTimedWork(): boolean {
@@ -385,6 +415,9 @@ export class Recording {
     if (path?.name) this.refusedEvictions.push({ ...occurrence, budget, pod: keyOf('Pod', path.namespace, path.name) });
   }
 }
+
+const isLasting = (cause: RequestCause | undefined): boolean =>
+  (cause?.is === 'no-name' || cause?.is === 'no-endpoints') && !cause.isMostly;
 
 const isStoring = ({ path, query }: { readonly path: string; readonly query?: object }): boolean =>
   !/(\/(exec|attach|portforward|proxy|token)|reviews)$/.test(path) && !(query && 'dryRun' in query);

@@ -43,7 +43,7 @@ export function rolloutOf(
     if (!hasNewRevision || !isByController || old === 0) return undefined;
     // A slow rollout may still be under way.
     return [
-      { ...clauseOf(fact, 'decisive', made, [app.key]), ...(!phase.recording.copy.settled && { isPassing: true }) },
+      { ...clauseOf(fact, 'decisive', made, [app.key]), ...(!phase.recording.isSettled && { isPassing: true }) },
     ];
   }
   if (dropped.length === 0) return undefined;

@@ -16,6 +16,7 @@ import { says } from '../../../model/says.ts';
 import type { ActTarget } from '../../inputs/acts/act-target.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { Message } from '../../kernel/types.ts';
 import type { FullDiagnosis } from './findings.ts';
 
 /** What a prognosis needs of a cluster. */
@@ -27,7 +28,7 @@ export interface Copy extends ActTarget {
   examine(): FullDiagnosis;
   list(kind: string): readonly unknown[];
   usersTotal(): { readonly sent: number };
-  advanceTo(target: number, stop: () => boolean): boolean;
+  advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
 
 /** Long enough for a dead node's pods to be evicted, and for the longest back-off of the kubelet. */
@@ -36,6 +37,8 @@ const HORIZON_MS = 600_000;
 const LASTING_MS = 90_000;
 /** A repair that takes longer to work is not obvious. */
 const OBVIOUS_WITHIN_MS = 30_000;
+/** While there are only heartbeats, a finding can only age, so the looks grow this far apart. */
+const QUIET_LOOKS_MS = 30_000;
 const MESSAGES_AT_ONCE = 50;
 /** A busy cluster is followed for less time. */
 const MOST_MESSAGES = 150_000;
@@ -113,17 +116,33 @@ function* watch(copy: Copy, look: (findings: readonly Finding[]) => boolean, for
   const began = copy.now;
   const mostDelivered = copy.kernel.delivered + MOST_MESSAGES;
   const mostSent = copy.usersTotal().sent + MOST_REQUESTS;
-  while (copy.now < began + forMs && copy.kernel.delivered < mostDelivered && copy.usersTotal().sent < mostSent) {
+  const goesOn = (): boolean =>
+    copy.now < began + forMs && copy.kernel.delivered < mostDelivered && copy.usersTotal().sent < mostSent;
+  let newsAt = began;
+  let looksAt = began;
+  while (goesOn()) {
     const next = Math.min(began + forMs, copy.now + intervalAfter(copy.now - began));
-    while (copy.now < next) {
-      let left = MESSAGES_AT_ONCE;
-      copy.advanceTo(Math.min(next, copy.now + 1_000), () => --left <= 0);
-      yield;
-    }
+    if (yield* hasNewsUntil(copy, next)) newsAt = copy.now;
+    else if (copy.now < looksAt && goesOn()) continue;
+    looksAt = copy.now + Math.min(QUIET_LOOKS_MS, copy.now - newsAt);
     const isOver = look(copy.examine().findings);
     yield;
     if (isOver) return;
   }
+}
+
+/** Advances a copy, and says whether anything but periodic work has happened. Requests count too. */
+function* hasNewsUntil(copy: Copy, end: number): Generator<void, boolean> {
+  let hasNews = false;
+  while (copy.now < end) {
+    let left = MESSAGES_AT_ONCE;
+    copy.advanceTo(Math.min(end, copy.now + 1_000), ({ periodic, body }) => {
+      hasNews ||= !periodic || body.type === 'requests';
+      return --left <= 0;
+    });
+    yield;
+  }
+  return hasNews;
 }
 
 /** A look every second at first, and every ten seconds in the end. */
@@ -144,12 +163,16 @@ function* outlooksOf(
     const recovery = recoveries.get(id);
     return recovery?.heals === 'fully' && copy.now - recovery.at >= LASTING_MS;
   };
+  /** The last look at which a finding was still there in full. */
+  const seenAt = new Map<string, number>();
   yield* watch(copy, (later) => {
     for (const { id, symptoms } of later) if (symptoms.some(({ of }) => starting.has(of))) coming.add(id);
     for (const finding of findings) {
       const heals = recoveryOf(finding, later, findings);
-      if (heals === undefined) recoveries.delete(finding.id);
-      else if (recoveries.get(finding.id)?.heals !== heals) recoveries.set(finding.id, { heals, at: copy.now });
+      if (heals === undefined) {
+        recoveries.delete(finding.id);
+        seenAt.set(finding.id, copy.now);
+      } else if (recoveries.get(finding.id)?.heals !== heals) recoveries.set(finding.id, { heals, at: copy.now });
     }
     return findings.every(hasLasted);
   });
@@ -159,7 +182,7 @@ function* outlooksOf(
       const recovery = recoveries.get(id);
       if (recovery && copy.now - recovery.at >= LASTING_MS) return [id, recovery];
       // Of a recovery that has not been seen to last, only this much is certain.
-      if (recovery) return [id, { heals: 'no', until: recovery.at - intervalAfter(recovery.at - start.now) }];
+      if (recovery) return [id, { heals: 'no', until: seenAt.get(id) ?? start.now }];
       const isFinal = copy.now >= start.now + HORIZON_MS && !isAnythingPending(copy, finding);
       return [id, { heals: 'no', until: copy.now, ...(isFinal && { isFinal }) }];
     }),

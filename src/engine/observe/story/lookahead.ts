@@ -122,6 +122,11 @@ export class Lookahead {
     return this.outline?.hasOverlap === true;
   }
 
+  /** Whether the users' requests may still bring something to tell, or add to a count that will be told. */
+  get watchesUsers(): boolean {
+    return this.requests.isUndecided || (this.settledAt === undefined && !this.requests.hasToldFailures);
+  }
+
   /** How far it has looked. */
   get now(): number {
     return this.cluster.now;

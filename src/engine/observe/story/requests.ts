@@ -113,7 +113,7 @@ export class RequestWatch {
   private since: Sample | undefined;
   private failed: Sample;
   /** Whether failures were told as they happened. */
-  private hasToldFailures = false;
+  hasToldFailures = false;
   private hasTold = false;
   /** Why the last request failed that was looked at, and when that was. */
   private cause: FailedCall & { because?: string; status?: number } = {};
@@ -210,8 +210,9 @@ export class RequestWatch {
   /** It is looked up at once, because only now does the cluster show whether the pod is stopping. */
   private findCause(): void {
     if (this.isOnlyHanging) {
-      this.cause = { because: 'call-failed', ...namesOf(this.lostCall) };
-      this.noteObstacle(this.lostCall?.lostBy);
+      const { lostCall } = this;
+      this.cause = { because: 'call-failed', ...namesOf(lostCall) };
+      this.noteObstacle(lostCall?.lostBy);
       return;
     }
     const request = this.cluster.follow(UNSERVED);

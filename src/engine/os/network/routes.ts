@@ -1,3 +1,4 @@
+import { onceForText } from '../../../model/once-for-each.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { defineTable } from '../../kernel/table.ts';
 
@@ -13,7 +14,7 @@ export interface NodeRoute {
 /** By the first three numbers of the addresses that they are for. */
 export const newRoutes = defineTable<NodeRoute>('machine/routes');
 
-export const prefixOf = (ip: string): string => ip.slice(0, ip.lastIndexOf('.') + 1);
+export const prefixOf = onceForText((ip): string => ip.slice(0, ip.lastIndexOf('.') + 1));
 
 /** The way to the pods of a node, once it has a range and an address. Source: kubernetes-sigs/kind images/kindnetd/cmd/kindnetd. */
 export function routeTo({ metadata, spec, status }: Node): NodeRoute | undefined {
