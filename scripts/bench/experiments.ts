@@ -34,7 +34,7 @@ export function experimentsOn(app: string, cpuSeconds: () => () => number): Reco
     worker.listen = undefined;
     worker.send({ type: 'advance', ms: 60_000 });
     const sinceMinute = cpuSeconds();
-    while (worker.ask({ ask: 'prognoses', round: 1 })?.isDone === false);
+    worker.send({ type: 'forecast', round: 1, isWanted: true });
     spent.forecasts += sinceMinute();
   }
   return { seconds: spent.stories + spent.forecasts, ...spent };

@@ -121,6 +121,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     undo: () => send({ type: 'undo' }),
     freePlay: (isOn, isBrisk) => configure({ type: 'freePlay', isOn, isBrisk }),
     answers: (isOn) => configure({ type: 'answers', isOn }),
+    forecast: (order) => configure({ type: 'forecast', ...order }),
     forward: (by) => send({ type: 'forward', by }),
     query: (query) => request((id) => ({ type: 'query', id, query })),
     play: () => send({ type: 'play' }),

@@ -87,7 +87,6 @@ export const answered = (view: View, { cluster, state }: WatchedCluster, focus: 
       if (
         query.ask === 'acts' ||
         query.ask === 'call' ||
-        query.ask === 'prognoses' ||
         query.ask === 'ownRun' ||
         query.ask === 'resumePoint' ||
         query.ask === 'runUpToHere'

@@ -14,7 +14,7 @@ import { tryApply } from './try-apply.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
 export function answerOf(
-  query: Exclude<Query, { ask: 'acts' | 'call' | 'ownRun' | 'prognoses' | 'resumePoint' | 'runUpToHere' }>,
+  query: Exclude<Query, { ask: 'acts' | 'call' | 'ownRun' | 'resumePoint' | 'runUpToHere' }>,
   cluster: SimulatedCluster,
   run: (isQuick?: boolean, sight?: object) => Run,
 ): QueryAnswers[keyof QueryAnswers] {

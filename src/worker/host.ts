@@ -35,6 +35,7 @@ const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
   'detour',
   'freePlay',
   'answers',
+  'forecast',
 ]);
 
 const ANSWER_PARTS = ['answers', 'diagnosis'] as const;
@@ -74,7 +75,7 @@ export class Host {
     const { player } = this;
     this.post = post;
     this.clock = clock;
-    this.forecaster = new Forecaster(clock);
+    this.forecaster = new Forecaster(clock, (report) => post({ type: 'forecast', ...report }));
     this.answerer = new Answerer({
       clock,
       post: (standing) => post({ type: 'answered', ...standing }),
@@ -110,6 +111,7 @@ export class Host {
       parts: this.parts,
       player,
       answerer: this.answerer,
+      forecaster: this.forecaster,
       comparison: () => this.comparison,
       follower: () => this.follower,
       onError: (error) => this.stop(error),
@@ -181,6 +183,9 @@ export class Host {
         break;
       case 'answers':
         this.answerer.isOn = message.isOn;
+        break;
+      case 'forecast':
+        this.forecaster.receive(message);
         break;
       case 'forward':
         if (history !== undefined) player.forward(history, message.by);
@@ -259,11 +264,10 @@ export class Host {
         this.bridgeClients.receive(message.visit);
         break;
       case 'query': {
-        const { freePlay, forecaster, options } = this;
-        const visible = this.time.isVisible;
+        const { freePlay, options } = this;
         // The reader has opened a terminal, and its first command is not to wait for a download.
         if (history !== undefined && message.query.ask === 'terminal') this.parts.fetchAhead(['terminal']);
-        const answer = answerQuery(message.query, { shown, player, freePlay, forecaster, options, visible });
+        const answer = answerQuery(message.query, { shown, player, freePlay, options });
         stopIfPartMissed();
         this.post({ type: 'answer', id: message.id, answer });
         break;

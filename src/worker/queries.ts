@@ -7,7 +7,6 @@ import { resumePointOf } from '../runs/saving/resume-point.ts';
 import { actsOf, runOf, runUpToHere, wholeRunOf } from '../runs/saving/run-of.ts';
 import { answerOf } from './answers.ts';
 import { answerCall } from './calls.ts';
-import type { Forecaster } from './forecaster.ts';
 import type { ShownRun } from './frames/shown-run.ts';
 import type { FreePlay } from './free-play.ts';
 import type { Player } from './playback/player.ts';
@@ -17,9 +16,7 @@ interface Queried {
   readonly shown: ShownRun;
   readonly player: Player;
   readonly freePlay: FreePlay;
-  readonly forecaster: Forecaster;
   readonly options: ClusterOptions;
-  readonly visible: boolean;
 }
 
 export function answerQuery(query: Query, host: Queried): QueryAnswers[keyof QueryAnswers] {
@@ -28,11 +25,6 @@ export function answerQuery(query: Query, host: Queried): QueryAnswers[keyof Que
   if (history === undefined) return null;
   if (query.ask === 'acts') return actsOf(query, `${number}/${history.branch}`, history);
   if (query.ask === 'runUpToHere') return runUpToHere(history, query.sight);
-  if (query.ask === 'prognoses') {
-    // The step that the reader waits for comes first.
-    if (host.visible && player.story.keepsReaderWaiting) return { prognoses: [], isDone: false };
-    return host.forecaster.work(history.cluster, query.round);
-  }
   if (query.ask === 'resumePoint') return resumePointOf(history, query.record) ?? null;
   if (query.ask === 'call') return shown.wholly(() => answerCall(query, history, player));
   if (query.ask === 'outputOfRead' && host.freePlay.undosIn(history, query.id, query.text) > 0) return null;

@@ -8,7 +8,7 @@ const LONGEST_SLICE_MS = 64;
 const MOST_STEPS = 200;
 
 /**
- * Goes on with long work for a moment, after which the worker has time for its frames. A busy page is slow to ask for
+ * Goes on with long work for a moment, after which the worker has time for its frames. A busy worker is slow to come to
  * the next slice, so work that has waited for `waitedMs` gets a longer one, and keeps a third of the time.
  */
 export function sliceOf<Known, Result>(

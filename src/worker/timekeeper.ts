@@ -2,6 +2,7 @@ import type { History } from '../runs/history/history.ts';
 import type { Answerer } from './answerer.ts';
 import type { SideBySide } from './comparison/side-by-side.ts';
 import type { Follower } from './follower.ts';
+import type { Forecaster } from './forecaster.ts';
 import type { ShownRun } from './frames/shown-run.ts';
 import type { Opening } from './opening.ts';
 import type { PartLoader } from './parts.ts';
@@ -18,6 +19,7 @@ interface TimekeeperHost {
   readonly parts: PartLoader;
   readonly player: Player;
   readonly answerer: Answerer;
+  readonly forecaster: Forecaster;
   comparison(): SideBySide | undefined;
   follower(): Follower | undefined;
   onError(error: unknown): void;
@@ -31,6 +33,7 @@ export class Timekeeper {
   private readonly ticks: Ticks;
   /** An answer is worked out between the clock's ticks, so that it does not slow down what moves. */
   private readonly answerTicks: Ticks;
+  private readonly forecastTicks: Ticks;
 
   constructor(clock: Clock, host: TimekeeperHost) {
     const { answerer, parts, longTasks, shown } = host;
@@ -40,6 +43,7 @@ export class Timekeeper {
       restMs: () => (answerer.isBusy && !parts.holdsTime && !longTasks.isBusy ? 0 : undefined),
       tick: () => this.work(() => answerer.work(shown.history as History)),
     });
+    this.forecastTicks = new Ticks(clock, { restMs: () => this.forecastRestMs(), tick: () => this.forecast() });
   }
 
   /** Call it whenever there may be something new to do. */
@@ -47,6 +51,7 @@ export class Timekeeper {
     this.host.answerer.follow(this.host.shown.history);
     this.ticks.plan();
     this.answerTicks.plan();
+    this.forecastTicks.plan();
   }
 
   /** Runs something within the budget of a tick, and plans the next one. */
@@ -61,6 +66,20 @@ export class Timekeeper {
       return;
     }
     this.plan();
+  }
+
+  /** The step that the reader waits for comes first. */
+  private forecastRestMs(): number | undefined {
+    const { forecaster, parts, longTasks, player, shown } = this.host;
+    if (forecaster.round === undefined || shown.history === undefined) return undefined;
+    return parts.holdsTime || longTasks.isBusy || (this.isVisible && player.story.keepsReaderWaiting) ? undefined : 0;
+  }
+
+  /** Only the forecast waits for a script that its copies need and that does not arrive. */
+  private forecast(): void {
+    const { forecaster, parts, shown } = this.host;
+    const order = { type: 'forecast', round: forecaster.round as number, isWanted: true } as const;
+    this.work(() => parts.attempt(() => forecaster.work((shown.history as History).cluster), order));
   }
 
   /** Real time until the next tick; undefined while nothing moves. */

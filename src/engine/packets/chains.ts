@@ -79,8 +79,7 @@ export function chainsFor(filter: PacketFilter | null, cni: CniPart, { destinati
     const either = byAddress.size > 0 ? byAddress : byPort;
     // Each goes in front, and iptables-save has them by name.
     const keys = byAddress.size + byPort.size > 1 ? [...new Set([...byAddress, ...byPort])].sort().reverse() : either;
-    for (const key of keys)
-      chains = withService(chains, filter, services.get(key) as ServiceRules);
+    for (const key of keys) chains = withService(chains, filter, services.get(key) as ServiceRules);
   }
   const hostPorts = cni.hostPortsAt(port);
   return hostPorts.length === 0 ? chains : withChains(chains, hostPorts.map(inTable('nat')));

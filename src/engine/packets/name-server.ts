@@ -54,19 +54,15 @@ export function askNameServer(
     const log = (line: string): void => appendLog(runtime, container.id, kernel.wallNow(machine), [line]);
     const client = `${arrived.source}:${arrived.sourcePort}`;
     if (state) kernel.update<CoreDnsState>(address, (draft) => void draft.answered++);
-    const answer = search(
-      question,
-      random,
-      (name) => {
-        const ask = (type: Question['type']) => {
-          const inCluster = (own: string) => state && recordsOf(state.client, own, type);
-          return part('corefile').answer(corefile, { name, type, client, inCluster, log });
-        };
-        // There are no IPv6 addresses, so that query shows only in the log.
-        if (asksAAAA) ask('AAAA');
-        return ask(type);
-      },
-    );
+    const answer = search(question, random, (name) => {
+      const ask = (type: Question['type']) => {
+        const inCluster = (own: string) => state && recordsOf(state.client, own, type);
+        return part('corefile').answer(corefile, { name, type, client, inCluster, log });
+      };
+      // There are no IPv6 addresses, so that query shows only in the log.
+      if (asksAAAA) ask('AAAA');
+      return ask(type);
+    });
     const aliases = state && answer.name && type !== 'CNAME' ? aliasesOf(state.client, answer.name) : [];
     return aliases.length > 0 ? { ...answer, aliases } : answer;
   }

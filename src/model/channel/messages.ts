@@ -3,6 +3,7 @@
  */
 
 import type { Act, Outcome } from '../protocol/act.ts';
+import type { ForecastOrder } from '../protocol/blame.ts';
 import type { BridgeRequest } from '../protocol/bridge.ts';
 import type { CompareWith } from '../protocol/comparison.ts';
 import type { DetourOrder } from '../protocol/detour.ts';
@@ -39,6 +40,7 @@ export type ToWorker =
   | { readonly type: 'freePlay'; readonly isOn: boolean; readonly isBrisk?: boolean }
   /** Whether the reader's actions get answers. */
   | { readonly type: 'answers'; readonly isOn: boolean }
+  | ({ readonly type: 'forecast' } & ForecastOrder)
   | { readonly type: 'forward'; readonly by: Forward }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }

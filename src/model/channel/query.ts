@@ -4,7 +4,6 @@ import type { LaptopFile } from '../laptop.ts';
 import type { NodeRules, RuleCounts } from '../network/node-rules.ts';
 import type { PictureQuery } from '../pictures/queries.ts';
 import type { ApplyResult, Outcome } from '../protocol/act.ts';
-import type { Forecast } from '../protocol/blame.ts';
 import type { Cause, Consequences, Trace } from '../protocol/causes.ts';
 import type { ControllerLoop } from '../protocol/controller-loop.ts';
 import type { Diagnosis, DiagnosisOptions } from '../protocol/diagnosis.ts';
@@ -34,8 +33,6 @@ export type Query =
   | { readonly ask: 'trace'; readonly target: ObjectRef | number }
   | { readonly ask: 'message'; readonly id: number }
   | ({ readonly ask: 'diagnosis' } & DiagnosisOptions)
-  /** Works on the findings' blame and prognoses for a moment. Ask again with the same `round` until the answer `isDone`. */
-  | { readonly ask: 'prognoses'; readonly round: number }
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
   | { readonly ask: 'rules'; readonly node: string }
   | { readonly ask: 'nodeDetails'; readonly node: string }
@@ -118,7 +115,6 @@ export interface QueryAnswers {
   readonly message: MessageDetail | null;
   /** `typedWriteAt` is when a typed command last changed more than its own shell, or may have. */
   readonly diagnosis: (Diagnosis & { readonly typedWriteAt?: number | undefined }) | null;
-  readonly prognoses: (Forecast & { readonly isDone: boolean }) | null;
   readonly schedulingDecision: SchedulingDecision | null;
   readonly rules: NodeRules | null;
   readonly nodeDetails: NodeDetails | null;

@@ -1,6 +1,7 @@
 import type { Fact } from '../../words/facts.ts';
 import type { Act, Outcome } from '../protocol/act.ts';
 import type { StandingAnswer } from '../protocol/answer.ts';
+import type { ForecastOrder, ForecastReport } from '../protocol/blame.ts';
 import type { BridgeRequest, BridgeResponse } from '../protocol/bridge.ts';
 import type { CompareWith, Difference } from '../protocol/comparison.ts';
 import type { DetourOrder, DetourStart } from '../protocol/detour.ts';
@@ -46,6 +47,8 @@ export interface ClusterSource {
   freePlay?(isOn: boolean, isBrisk?: boolean): void;
   /** Whether the reader's actions get answers, which come as `answered` events. */
   answers?(isOn: boolean): void;
+  /** Has the blame and the prognoses of the present findings worked out, which come as `forecast` events. */
+  forecast?(order: ForecastOrder): void;
   /** Moves the clock on as fast as it goes. A paused cluster stays paused. */
   forward?(by: Forward): void;
   query<Q extends Query>(query: Q): Promise<QueryAnswers[Q['ask']]>;
@@ -114,6 +117,7 @@ export type EngineEvent =
     }
   /** It stands until the next such event, which comes before the frame that ends it. */
   | ({ readonly type: 'answered' } & StandingAnswer)
+  | ({ readonly type: 'forecast' } & ForecastReport)
   /** Of the other cluster of a comparison. */
   | { readonly type: 'otherFrame'; readonly epoch: number; readonly frame: Frame }
   | {

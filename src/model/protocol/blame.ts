@@ -23,6 +23,17 @@ export interface Forecast {
   readonly prognoses: readonly Prognosis[];
 }
 
+/** Ends the forecast that is under way, and begins another if that is wanted. The page counts the rounds up. */
+export interface ForecastOrder {
+  readonly round: number;
+  readonly isWanted: boolean;
+}
+
+export interface ForecastReport extends Forecast {
+  readonly round: number;
+  readonly isDone: boolean;
+}
+
 export const NO_BLAME: Blame = { changes: {}, merged: {}, owners: {}, hidden: [] };
 
 /** A workload that lacks ready pods has the same symptom, however many it lacks. */

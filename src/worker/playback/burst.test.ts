@@ -68,10 +68,14 @@ it('while a slow machine looks for the end of the retries, the forecast waits an
   Object.defineProperty(reader, 'realMs', { get: () => (realMs += 25), set: (to: number) => (realMs = to) });
   reader.act({ act: 'type', terminal: '1', text: 'kubectl set image deployment/web *=nginx:1.288\n' });
   let waits = 0;
-  const forecasts = vi.spyOn(Forecaster.prototype, 'work').mockReturnValue({ prognoses: [], isDone: true });
+  const forecasts = vi.spyOn(Forecaster.prototype, 'work').mockImplementation(function (this: Forecaster) {
+    this.receive({ round: 1, isWanted: false });
+  });
   for (let i = 0; i < 500 && !(reader.told?.isShown && reader.told.beat > 0); i++) {
+    forecasts.mockClear();
+    reader.send({ type: 'forecast', round: 1, isWanted: true });
     reader.pass(100);
-    if (!reader.ask({ ask: 'prognoses', round: 1 })?.isDone) waits++;
+    if (forecasts.mock.calls.length === 0) waits++;
   }
   forecasts.mockRestore();
   expect(waits).toBeGreaterThan(0);

@@ -8,9 +8,9 @@ import type { PodContents } from '../../../model/apps/pod-contents.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
+import { readFrom } from '../../../model/objects/remembered.ts';
 import type { Failure, UsersSpec } from '../../../model/views/users.ts';
 import type { Sandbox } from '../../components/runtime/state.ts';
-import { readFrom } from '../../../model/objects/remembered.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { callsIn, contentsOf } from '../../packets/pod-contents.ts';
@@ -86,7 +86,9 @@ export function planOf(site: Site, { pastCalls }: UsersState, users: Users, podK
     kept.revision = revision;
     if (kept.plan.contents === contentsOf(site.kernel, kept.plan.pod)) return kept.plan;
   }
-  const { result: plan, holds } = readFrom(site, (objects) => planFromPod(site.kernel, objects, spec, podKey, pastCalls));
+  const { result: plan, holds } = readFrom(site, (objects) =>
+    planFromPod(site.kernel, objects, spec, podKey, pastCalls),
+  );
   known.byPod.set(podKey, { plan, holds, revision });
   return plan;
 }

@@ -42,9 +42,7 @@ export function rolloutOf(
     const fact = { say: 'rollout-partial', app: app.name, updated: live.length - old, old, hasPartition } as const;
     if (!hasNewRevision || !isByController || old === 0) return undefined;
     // A slow rollout may still be under way.
-    return [
-      { ...clauseOf(fact, 'decisive', made, [app.key]), ...(!phase.recording.isSettled && { isPassing: true }) },
-    ];
+    return [{ ...clauseOf(fact, 'decisive', made, [app.key]), ...(!phase.recording.isSettled && { isPassing: true }) }];
   }
   if (dropped.length === 0) return undefined;
   const apps = [app.name];

@@ -110,8 +110,10 @@ function suspectsOf(finding: Finding, { steps, entrances }: Inquiry): Edit[] {
       .map(({ step }) => step.act),
   );
   const evidence = [fact, ...details].flatMap((one) => Object.values(one).map(String));
+  // A finding may quote only a part of a value, such as the host of an address.
   const isQuoted = (value: unknown): boolean =>
-    typeof value !== 'object' && evidence.some((text) => text.includes(String(value)));
+    typeof value !== 'object' &&
+    evidence.some((text) => text.includes(String(value)) || `${value}`.split(/[^\w-]+/).includes(text));
   // A command may have only restarted a container, and so brought the harm of a change to light.
   const suspicionOf = ({ is, of, field }: Edit): number =>
     is === 'command'

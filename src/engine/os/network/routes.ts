@@ -1,5 +1,5 @@
-import { onceForText } from '../../../model/once-for-each.ts';
 import type { Node } from '../../../model/api/generated/types.ts';
+import { onceForText } from '../../../model/once-for-each.ts';
 import { defineTable } from '../../kernel/table.ts';
 
 /** A route in a node's kernel: the pods of another node, by way of its address. */

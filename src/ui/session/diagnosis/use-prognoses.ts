@@ -1,6 +1,6 @@
 /** Has the engine work out which changes are to blame for the findings and what becomes of them, for as long as a component shows that. */
 import { useEffect } from 'react';
-import { NO_BLAME } from '../../../model/protocol/blame.ts';
+import { type ForecastReport, NO_BLAME } from '../../../model/protocol/blame.ts';
 import { type Prognosis, timeOfOutlook, verdictOfOutlook } from '../../../model/protocol/diagnosis.ts';
 import { isHarmful } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../context.ts';
@@ -25,9 +25,6 @@ interface Rounds {
   timeline: string;
   number: number;
   beganAt: number;
-  readers: number;
-  /** Every reader has left before the round was complete. */
-  isCutShort: boolean;
   readonly repairs: StandingRepairs;
 }
 
@@ -37,10 +34,9 @@ const roundsOf = perSession(
     timeline: '',
     number: 0,
     beganAt: 0,
-    readers: 0,
-    isCutShort: false,
     repairs: new StandingRepairs((key) => mirror.object(key)),
   }),
+  (session) => session.source.subscribe((event) => event.type === 'forecast' && learn(session, event)),
 );
 
 /** Those that hold at the shown moment. A large cluster has none, because copying it would hold up the page. */
@@ -53,11 +49,8 @@ export function usePrognoses(): readonly Prognosis[] {
     isSecret || !findings.some(isHarmful) || mirror.isCrowded ? '' : `${place} ${lastChange} ${suspected}`;
   const isDue = useMirror('now', () => needsAnotherRound(session));
   useEffect(() => {
-    const rounds = roundsOf(session);
-    rounds.readers++;
-    if (situation !== rounds.situation || rounds.isCutShort || (isDue && needsAnotherRound(session)))
-      void runRound(session, situation);
-    return () => void rounds.readers--;
+    if (situation !== roundsOf(session).situation || (isDue && needsAnotherRound(session)))
+      beginRound(session, situation);
   }, [session, situation, isDue]);
   return roundsOf(session).situation === situation ? prognoses : [];
 }
@@ -77,21 +70,14 @@ function needsAnotherRound(session: Session): boolean {
   );
 }
 
-const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-
-async function runRound(session: Session, situation: string): Promise<void> {
+function beginRound(session: Session, situation: string): void {
   const { source, mirror, closed } = session;
   const rounds = roundsOf(session);
   const store = diagnosisStore(session);
   const round = ++rounds.number;
   const timeline = `${mirror.run} ${mirror.branch} ${mirror.epoch}`;
-  const showRepairs = (): void => {
-    const { findings, repairs: shown } = store.getState();
-    const repairs = rounds.repairs.of(findings);
-    if (JSON.stringify(repairs) !== JSON.stringify(shown)) store.setState({ repairs });
-  };
   if (situation === '' || timeline !== rounds.timeline) rounds.repairs.forget();
-  showRepairs();
+  showRepairs(session);
   if (situation !== rounds.situation) {
     // A finding keeps its guilty change until the new experiments have ended, so its sentence does not flicker.
     const { blame, findings } = store.getState();
@@ -99,28 +85,35 @@ async function runRound(session: Session, situation: string): Promise<void> {
     const changes = Object.fromEntries(lasting.map(({ id, changes = [] }) => [id, changes]));
     store.setState({
       prognoses: [],
-      isForecasting: situation !== '',
+      isForecasting: situation !== '' && source.forecast !== undefined,
       blame: { ...NO_BLAME, changes, merged: lasting.length > 0 ? blame.merged : {} },
     });
   }
-  Object.assign(rounds, { situation, timeline, beganAt: mirror.now, isCutShort: false });
-  if (situation === '') return;
-  await pause(SETTLE_MS);
-  while (round === rounds.number && !closed.aborted) {
-    rounds.isCutShort = rounds.readers === 0;
-    const answer = rounds.isCutShort ? null : await source.query({ ask: 'prognoses', round });
-    if (round !== rounds.number) return;
-    if (!answer || answer.isDone) store.setState({ isForecasting: false });
-    if (!answer) return;
-    const { blame, prognoses, isDone } = answer;
-    const shown = store.getState();
-    if (blame && JSON.stringify(blame) !== JSON.stringify(shown.blame)) store.setState({ blame });
-    if (prognoses.length > 0 && JSON.stringify(prognoses) !== JSON.stringify(shown.prognoses))
-      store.setState({ prognoses });
-    rounds.repairs.learn(answer, store.getState().findings);
-    showRepairs();
-    if (isDone) return;
-    // The worker has time for its frames while a reply and the next question are on their way.
-    await pause(0);
-  }
+  Object.assign(rounds, { situation, timeline, beganAt: mirror.now });
+  source.forecast?.({ round, isWanted: false });
+  const begin = (): void => {
+    if (round === rounds.number && !closed.aborted) source.forecast?.({ round, isWanted: true });
+  };
+  if (situation !== '') setTimeout(begin, SETTLE_MS);
+}
+
+function learn(session: Session, report: ForecastReport): void {
+  const { round, blame, prognoses, isDone } = report;
+  const rounds = roundsOf(session);
+  const store = diagnosisStore(session);
+  const shown = store.getState();
+  if (round !== rounds.number || shown.isSecret) return;
+  if (isDone) store.setState({ isForecasting: false });
+  if (blame && JSON.stringify(blame) !== JSON.stringify(shown.blame)) store.setState({ blame });
+  if (prognoses.length > 0 && JSON.stringify(prognoses) !== JSON.stringify(shown.prognoses))
+    store.setState({ prognoses });
+  rounds.repairs.learn(report, store.getState().findings);
+  showRepairs(session);
+}
+
+function showRepairs(session: Session): void {
+  const store = diagnosisStore(session);
+  const { findings, repairs: shown } = store.getState();
+  const repairs = roundsOf(session).repairs.of(findings);
+  if (JSON.stringify(repairs) !== JSON.stringify(shown)) store.setState({ repairs });
 }
