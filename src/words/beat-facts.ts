@@ -26,12 +26,13 @@ export interface WishFacts {
   'copies-changed': { app: string; before: number; now: number; isSet?: true };
   'version-changed': { app: string; image: string; isRollback?: boolean };
   'services-wanted': { services: readonly string[]; ip?: string; ready: number };
-  /** `isOrphaning`: they are deleted without their dependents. */
+  /** `isOrphaning`: they are deleted without their dependents. `isTemplate`: a workload's pod template is changed. */
   'objects-kept': {
     verb: 'create' | 'change' | 'delete';
     kinds: readonly string[];
     names: readonly string[];
     isOrphaning?: true;
+    isTemplate?: true;
   };
   /** `labels` are `key=value`, or only keys if they are removed. */
   'labels-changed': { kind: string; names: readonly string[]; labels: readonly string[]; isRemoved: boolean };

@@ -21,6 +21,7 @@ export interface CauseFacts {
   'api-down': object;
   /** `machines` are those of the members that are down. */
   'quorum-lost': { machines: readonly string[]; voters: number; needed: number };
+  'no-cluster': object;
   'machine-off': { machine: string };
   'machine-booting': { machine: string };
   'agent-stopped': { agent: string; machine: string };
@@ -41,6 +42,8 @@ export interface CauseFacts {
   'watch-hangs': { node: string; machine: string };
   'rules-edited': { node: string; service: string };
   'pods-seem-ready': object;
+  /** Deleted pods on a node that does not report. */
+  'pods-unconfirmed': { count: number; areReplaced: boolean };
   'pods-tolerate': { app: string; taint: string };
   'volume-without-node': { claim: string; terms: string };
   'volume-confined': { claim: string; terms: string };

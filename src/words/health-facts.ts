@@ -88,7 +88,7 @@ export interface AppFacts extends WorkloadAppFacts {
   'app-unpowered': { app: string; pods: number };
   'app-cannot-call': { app: string };
   'app-refused': { app: string };
-  'app-restarts': { app: string };
+  'app-restarts': { app: string; isOnce?: true };
   /** Of all manifests, as long as no later one has put them right. */
   'objects-refused': { count: number };
 

@@ -5,7 +5,7 @@ import { type Diagnosis, type Finding, isOfUsers } from '../../model/protocol/di
 import { say } from '../../words/index.ts';
 import { cellsIn, paragraphOf, withStop } from '../../words/writing.ts';
 import type { Situation } from '../kit/scene.ts';
-import { briefOf, causeOf, detailsOf, linkOf } from './finding-text.ts';
+import { aftermathOf, briefOf, causeOf, commandsOf, detailsOf, linkOf } from './finding-text.ts';
 import { summaryOf } from './summary.ts';
 import { TEXT } from './text.ts';
 import { calmIn, troubleIn, type Verdict } from './what-is-said.ts';
@@ -59,9 +59,9 @@ export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST
 /** What a short form may say of a finding, the most important first. */
 export function sentencesOf(finding: Finding, outlook: string): string[] {
   const brief = briefOf(finding);
-  return [...new Set([causeOf(finding), brief && withStop(brief), outlook])].filter((one): one is string =>
-    Boolean(one),
-  );
+  const effect = brief === undefined ? aftermathOf(finding) : withStop(brief);
+  const sentences = [causeOf(finding), effect, paragraphOf([...commandsOf(finding), outlook])];
+  return [...new Set(sentences)].filter((one): one is string => Boolean(one));
 }
 
 const withoutRepeat = (brief: string, whole: string): Situation =>

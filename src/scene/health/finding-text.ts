@@ -19,14 +19,27 @@ const WORDS = findingWordsIn(PAGE_TRANSLATION, say);
 export const briefOf = ({ symptoms: [worst] }: Finding): string | undefined => worst && sentence(say(worst.fact));
 
 /** A finding whose cause is a secret has no chain. */
-export function causeOf({ fact, chain, changes }: Finding): string {
-  const facts = changes?.map((change) => change.fact) ?? [fact];
+export function causeOf(finding: Finding): string {
+  const { fact, chain, changes = [] } = finding;
+  const facts = isToldByChanges(finding) ? changes.map((change) => change.fact) : [fact];
   return chain.length > 0 ? facts.map(WORDS.sentence).join(' ') : '';
 }
 
+/** A change of an object says what is different now. A command line does not, so what the rules have found leads. */
+const isToldByChanges = ({ changes = [] }: Finding): boolean => changes.some(({ how }) => how !== 'ran');
+
+/** The commands that are to blame, unless the cause names them. */
+export const commandsOf = (finding: Finding): string[] =>
+  isToldByChanges(finding) ? [] : (finding.changes ?? []).map(({ fact }) => WORDS.sentence(fact));
+
+/** What is to be said of a cause from which no app suffers. */
+export const aftermathOf = ({ details: [first] }: Finding): string | undefined => first && WORDS.sentence(first);
+
 /** If a change is to blame, what the rules have found says why that does harm. */
-export const detailsOf = ({ fact, details, changes }: Finding): string[] =>
-  (changes ? [fact, ...details] : details).map(WORDS.sentence);
+export const detailsOf = (finding: Finding): string[] => [
+  ...(isToldByChanges(finding) ? [WORDS.sentence(finding.fact)] : commandsOf(finding)),
+  ...finding.details.map(WORDS.sentence),
+];
 
 /** The cause with all of its evidence. */
 export const explanationOf = (finding: Finding): string => [causeOf(finding), ...detailsOf(finding)].join(' ').trim();

@@ -1,5 +1,7 @@
 import { prefersReducedMotion } from '../../client/client.ts';
 import type { StoryEvent } from '../../model/channel/source.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
 import { wordCount } from '../../words/writing.ts';
@@ -39,9 +41,15 @@ export function hasNextBeat({ story: present, told, list }: StoryState): boolean
   return list.some(({ since }) => since > present.since);
 }
 
-/** The step whose sentence stands while a burst plays through. */
-export const headOfBurst = ({ story: present, told }: StoryState): Beat | undefined =>
-  told?.burstFrom === undefined || told.isShown ? undefined : present?.beats[told.burstFrom];
+/** The step whose sentence stands while a burst plays through: its first, until the reader has changed a workload. */
+export function headOfBurst({ story: present, told }: Pick<StoryState, 'story' | 'told'>): Beat | undefined {
+  if (told?.burstFrom === undefined || told.isShown) return undefined;
+  const played = present?.beats.slice(told.burstFrom, told.beat + 1) ?? [];
+  return played.findLast(changesWorkload) ?? played[0];
+}
+
+const changesWorkload = ({ actor, objects: [key] }: Beat): boolean =>
+  actor === 'user' && key !== undefined && WORKLOAD_KINDS.includes(splitKey(key).kind);
 
 /** Whether the newest story is told, wherever in it the cluster is. */
 export const isNewestStory = ({ story: present, list }: StoryState): boolean =>

@@ -163,3 +163,31 @@ it('says so when it does not know why requests fail', () => {
     { isUnknown: true, sentence: 'web answers requests with the status 404. Orrery cannot tell why.' },
   ]);
 });
+
+it('finds nothing wrong once a single restart has cured what a liveness probe had found', () => {
+  const livenessProbe = { httpGet: { path: '/50x.html', port: 80 }, periodSeconds: 1 };
+  const cluster = running(deployment({ containers: [{ name: 'main', image: 'nginx:1.27', livenessProbe }] }));
+  const status = () => (cluster.list('Pod', 'default') as Pod[])[0]?.status?.containerStatuses?.[0];
+  cluster.run('kubectl exec deployment/web -- rm /usr/share/nginx/html/50x.html');
+  cluster.runUntil(() => status()?.restartCount === 1 && status()?.ready === true, 20_000);
+  expect(status()?.restartCount).toBe(1);
+  for (let look = 0; look < 20; look++) {
+    expect(sentencesOf(cluster), `after ${cluster.now} ms`).toEqual([]);
+    cluster.advance(1_000);
+  }
+});
+
+it('says that an app keeps restarting only from the second restart on', () => {
+  const livenessProbe = { httpGet: { path: '/healthz', port: 80 } };
+  const cluster = running(deployment({ containers: [{ name: 'main', image: 'nginx:1.27', livenessProbe }] }));
+  const symptom = () => cluster.diagnosis().findings[0]?.symptoms[0]?.fact;
+  expect(symptom()).toEqual({ say: 'app-restarts', app: 'web', isOnce: true });
+  cluster.advance(30_000);
+  expect(symptom()).toEqual({ say: 'app-restarts', app: 'web' });
+});
+
+it('says that there is no cluster after it has been deleted', () => {
+  const cluster = createCluster({ seed: 1 });
+  cluster.run('kind delete cluster');
+  expect(sentencesOf(cluster)).toEqual([expect.stringMatching(/^There is no cluster/)]);
+});

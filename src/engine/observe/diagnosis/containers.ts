@@ -18,7 +18,7 @@ import { fieldBehindExit } from './exits.ts';
 import { causeOfFault } from './faults.ts';
 import { defaultLimitIn } from './limits.ts';
 import { quoteOfContainer, shortened } from './logs.ts';
-import { failingProbe, probeThatKilled } from './probes.ts';
+import { failingProbe, mayFailAgain, probeThatKilled } from './probes.ts';
 import { missingIn } from './references.ts';
 import { whyRefused } from './refusals.ts';
 import { changingPods } from './repairs.ts';
@@ -117,8 +117,9 @@ export function whyContainerRestarts(patient: Patient, status: ContainerStatus):
   const to = timeOf(finishedAt);
   if (since === undefined || from === undefined || to === undefined) return undefined;
   if (patient.exam.kernel.now - since > to - from + SLACK_MS) return undefined;
-  const isLoop = status.restartCount >= 2 || to - from < SHORT_RUN_MS;
-  return isLoop || probeThatKilled(patient, status) ? whyContainerEnded(patient, status) : undefined;
+  const probe = probeThatKilled(patient, status);
+  const isUncured = probe ? !status.ready || mayFailAgain(patient, status, probe) : to - from < SHORT_RUN_MS;
+  return status.restartCount >= 2 || isUncured ? whyContainerEnded(patient, status) : undefined;
 }
 
 export function outOfMemory({ exam, pod, workload }: Patient, container: string): Cause {

@@ -1,15 +1,19 @@
 /** What is wrong with machines, networks and components, whether or not an app has noticed. */
 
+import { hasCondition } from '../../../model/api/conditions.ts';
+import type { Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted } from '../../../model/api/object.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
-import { keyOf } from '../../../model/objects/keys.ts';
+import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import { serverBehind } from '../../components/load-balancer/state.ts';
 import type { Machine } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { networkOf } from '../../packets/machine-network.ts';
+import { LAPTOP } from '../../setup/machines.ts';
 import { isFollowing } from '../health.ts';
 import { missingProxy } from './add-ons.ts';
-import { type Cause, type Observation, reachedThrough, withDetails } from './cause.ts';
+import { type Cause, conditionOf, type Observation, reachedThrough, withDetails } from './cause.ts';
 import {
   addressesOf,
   STATIC_PODS,
@@ -25,10 +29,15 @@ import { causeOfFault, faultBetween, JUST_HEALED } from './faults.ts';
 import { quoteOfContainer, refusedManifestsOn } from './logs.ts';
 import { whyAgentIsDown, whyMachineIsDown } from './machines.ts';
 
-export const observeInfrastructure = (exam: Examination): Observation[] => [
-  ...exam.health.flatMap((line) => ofFunction(exam, line) ?? []),
-  ...[...exam.kernel.machines.values()].flatMap((machine) => ofMachine(exam, machine)),
-];
+export function observeInfrastructure(exam: Examination): Observation[] {
+  const machines = [...exam.kernel.machines.values()];
+  if (machines.every(({ name }) => name === LAPTOP))
+    return [{ cause: { subject: 'apiserver', fact: { say: 'no-cluster' }, isInfrastructure: true }, harm: 'fails' }];
+  return [
+    ...exam.health.flatMap((line) => ofFunction(exam, line) ?? []),
+    ...machines.flatMap((machine) => ofMachine(exam, machine)),
+  ];
+}
 
 /** The faults that explain nothing else are still wrong. */
 export function observeOtherFaults(exam: Examination, known: readonly Observation[]): Observation[] {
@@ -115,20 +124,39 @@ const ofRefusedManifests = ({ kernel }: Examination, node: string): Cause[] =>
     details: [{ say: 'kubernetes-says', message }],
   }));
 
+/** Once their successors are ready, no workload lacks the pods that are stuck on a silent node. */
+function withPodsLeft(exam: Examination, node: string, cause: Cause): Cause {
+  if (conditionOf(exam.object(keyOf('Node', '', node)), 'Ready')?.status !== 'Unknown') return cause;
+  const left = exam
+    .list<Pod>('Pod')
+    .filter((pod) => pod.spec.nodeName === node && isBeingDeleted(pod) && !isSystemKey(keyIn(pod)));
+  // A StatefulSet's pod has a detail of its own.
+  if (left.length === 0 || left.some((pod) => controllerOf(pod)?.kind === 'StatefulSet')) return cause;
+  const areReplaced = left.every((pod) => {
+    const { kind = '', name = '' } = controllerOf(pod) ?? {};
+    const { spec, status } = exam.object<ReplicaSet>(keyOf(kind, pod.metadata.namespace, name)) ?? {};
+    const wasEvicted = hasCondition(pod, 'DisruptionTarget');
+    return wasEvicted && kind === 'ReplicaSet' && (status?.readyReplicas ?? 0) >= (spec?.replicas || 1);
+  });
+  return withDetails(cause, { say: 'pods-unconfirmed', count: left.length, areReplaced });
+}
+
 function ofMachine(exam: Examination, { name, config, ran }: Machine): Observation[] {
   const { role, isRemoved } = config as MachineConfig;
   const isNode = exam.object(keyOf('Node', '', name)) !== undefined;
   const isMember = isNode || role === 'control-plane' || ran.has('etcd') || ran.has('load-balancer');
   if (isRemoved || !isMember) return [];
   const down = whyMachineIsDown(exam, name);
-  if (down !== undefined) return [{ cause: down, harm: down.fact.say === 'machine-booting' ? 'starts' : 'waits' }];
+  if (down?.fact.say === 'machine-booting') return [{ cause: down, harm: 'starts' }];
+  if (down !== undefined) return [{ cause: withPodsLeft(exam, name, down), harm: 'waits' }];
   // A member that was taken out of etcd's group is not missed.
   const isEtcdWhole = exam.health.some(({ id, state }) => id === 'etcd' && state === 'works');
   const components = [...Object.keys(STATIC_PODS), 'load-balancer'].filter(
     (one) => ran.has(one) && !(one === 'etcd' && isEtcdWhole),
   );
+  const failure = isNode ? whyNodeFails(exam, name) : undefined;
   const causes = [
-    ...(isNode ? [whyNodeFails(exam, name), whyAgentIsDown(exam, 'kubelet', name)] : []),
+    ...(isNode ? [failure && withPodsLeft(exam, name, failure), whyAgentIsDown(exam, 'kubelet', name)] : []),
     whyUntrusted(exam, `apiserver@${name}`),
     ...components.map((one) => whyProcessIsDown(exam, `${one}@${name}`)),
   ];

@@ -59,6 +59,26 @@ export function probeThatKilled(patient: Patient, { name, state, lastState }: Co
   return kill.message?.includes('startup') ? 'startup' : 'liveness';
 }
 
+/** Timestamps are whole seconds, and a container takes a moment to stop. */
+const SLACK_SECONDS = 2;
+
+/** A restart cures a container that broke while it ran. It does not if the probe has never passed, or fails again. */
+export function mayFailAgain(patient: Patient, status: ContainerStatus, probe: ProbeKind): boolean {
+  const { pod, exam } = patient;
+  const spec = specOf(pod, status.name)?.[`${probe}Probe`] ?? {};
+  const { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3 } = spec;
+  const { startedAt, finishedAt, exitCode } = status.lastState?.terminated ?? {};
+  const secondsOf = (time: string | undefined): number => (timeOf(time) ?? 0) / 1_000;
+  const grace = spec.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0;
+  const ranSeconds = secondsOf(finishedAt) - secondsOf(startedAt) - (exitCode === KILLED ? grace : 0);
+  const round = Math.max(periodSeconds, timeoutSeconds);
+  const hasPassed = ranSeconds > initialDelaySeconds + failureThreshold * round + timeoutSeconds + SLACK_SECONDS;
+  const failedAt = secondsOf(complaintOf(patient, status.name, probe)?.lastTimestamp);
+  const isOfThisRun = failedAt > secondsOf(status.state?.running?.startedAt);
+  const failsNow = isOfThisRun && exam.kernel.now / 1_000 - failedAt <= round + SLACK_SECONDS;
+  return !hasPassed || failsNow || faultOfProbe(patient, probe) !== undefined;
+}
+
 function faultOfProbe({ exam, pod: { metadata } }: Patient, probe: ProbeKind): Cause | undefined {
   const found = exam.faults.find(({ fault }) => {
     if (fault.kind !== 'probe-fail' || (fault.probe ?? probe) !== probe) return false;

@@ -109,8 +109,9 @@ function ofWorkload(exam: Examination, workload: Counted): Complaint[] {
     complaints.push({ fact: { say: 'app-changes', app, isHeld: false }, cause, harm: 'starts' });
   }
   const restarted = ready.filter((pod) => statusesOf(pod).some(({ restartCount }) => restartCount > 0));
+  const isOnce = restarted.every((pod) => statusesOf(pod).every(({ restartCount }) => restartCount <= 1));
   for (const cause of causesAmong(exam, workload, restarted))
-    complaints.push({ fact: { say: 'app-restarts', app }, harm: 'waits', cause });
+    complaints.push({ fact: { say: 'app-restarts', app, ...(isOnce && { isOnce }) }, harm: 'waits', cause });
   return complaints;
 }
 

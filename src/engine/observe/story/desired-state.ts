@@ -47,7 +47,8 @@ export function workloadsApplied(writes: readonly Happening[], scene: StoryConte
     };
   const [old, image] = [was, is].map(({ spec }) => imagesOf(spec?.template?.spec?.containers)) as [string, string];
   if (isRollback(was, is, scene)) return { say: 'version-changed', app, image, isRollback: true };
-  return old === image ? kept(list) : { say: 'version-changed', app, image };
+  if (old !== image) return { say: 'version-changed', app, image };
+  return deepEqual(was.spec?.template, is.spec?.template) ? kept(list) : { ...kept(list), isTemplate: true };
 }
 
 /** A drain also evicts the cluster's own pods. As in the steps that follow, they are not counted among the user's. */

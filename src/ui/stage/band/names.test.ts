@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { actorName, piecesOf } from './names.ts';
+import { actorName, objectName, piecesOf } from './names.ts';
 
 const marked = (text: string, component: string): string[] =>
   piecesOf(text, [actorName(component)]).flatMap((piece) => (piece.colour ? piece.text : []));
@@ -16,4 +16,9 @@ it.each([
   expect(marked(text, component)).toEqual(expected);
   const pieces = piecesOf(text, [actorName(component)]);
   expect(pieces.map((piece) => piece.text).join('')).toBe(text);
+});
+
+it('marks a name that is also an ordinary word where it follows its kind', () => {
+  const pieces = piecesOf('The readiness probe of Pod probe fails.', [objectName('Pod', 'probe', '#abcdef')]);
+  expect(pieces.map(({ text }) => text)).toEqual(['The readiness probe of Pod ', 'probe', ' fails.']);
 });

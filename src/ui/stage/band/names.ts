@@ -11,6 +11,8 @@ import { asWord } from '../../../words/writing.ts';
 
 export interface Name {
   readonly pattern: RegExp;
+  /** Where this matches, the pattern's first match does not count. */
+  readonly preferred?: RegExp;
   readonly colour: Colour;
 }
 
@@ -39,21 +41,27 @@ export function appNames(state: ClusterState, keys?: readonly string[], memory?:
   const apps = new Apps(state, undefined, memory);
   // A Job is often named with an everyday word, such as "report".
   const named = keys ?? apps.all.filter(({ object }) => !object.kind.endsWith('Job')).map(({ key }) => key);
-  const colours = new Map<string, Colour>();
+  const names = new Map<string, Name>();
   for (const key of named) {
     const app = apps.of(key);
     if (app === undefined || app.isSystem) continue;
     const colour = isOnMap ? apps.servingColourOf(app) : app.colour;
-    colours.set(splitKey(key).name, colour).set(app.object.metadata.name, colour);
+    for (const { kind, name } of [splitKey(key), splitKey(app.key)]) names.set(name, objectName(kind, name, colour));
   }
-  return [...colours].map(([name, colour]) => ({ pattern: whole(literal(name)), colour }));
+  return [...names.values()];
+}
+
+/** A name may be an ordinary word of the sentence too. After its kind, as in "Pod probe", it is not. */
+export function objectName(kind: string, name: string, colour: Colour): Name {
+  const afterKind = new RegExp(`(?<=(?:${kind}|${kind.toLowerCase()}) )${whole(literal(name)).source}`, 'u');
+  return { pattern: whole(literal(name)), preferred: afterKind, colour };
 }
 
 /** Cuts a text where each name first stands. */
 export function piecesOf(text: string, names: readonly Name[]): Piece[] {
   const found = names
-    .flatMap(({ pattern, colour }) => {
-      const match = pattern.exec(text);
+    .flatMap(({ pattern, preferred, colour }) => {
+      const match = preferred?.exec(text) ?? pattern.exec(text);
       return match ? [{ at: match.index, text: match[0], colour }] : [];
     })
     .sort((one, other) => one.at - other.at);

@@ -19,7 +19,7 @@ import { MEDIUM, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { skipWait, useAwaitsOnlyRetries, useIsWaiting } from '../../../session/countdown.ts';
 import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
-import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../../session/story.ts';
+import { hasNextBeat, hasPreviousBeat, headOfBurst, nextBeat, previousBeat } from '../../../session/story.ts';
 import { TEXT } from '../parts/text.ts';
 import styles from './BottomBar.module.css';
 
@@ -60,7 +60,8 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
   const state = useStore(session.story);
   const { story, told } = state;
   const isWaiting = useIsWaiting();
-  const place = Math.max(told?.beat ?? 0, 0) + 1;
+  const head = headOfBurst(state);
+  const place = Math.max((head ? story?.beats.indexOf(head) : told?.beat) ?? 0, 0) + 1;
   const count = story?.isWhole ? Math.max(place, story.beats.length) : undefined;
   return (
     <>

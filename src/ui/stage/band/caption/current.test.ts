@@ -48,3 +48,9 @@ it('passes over the system’s pods where they are not drawn', () => {
     first,
   );
 });
+
+it('tells of a conflict only if the reader’s own write has met it', () => {
+  const conflict = (who: string): Caption => ({ ...later, objects: [], fact: { say: 'write-refused', who } });
+  expect(newestOf([first, conflict('deployment-controller')], 4)).toBe(first);
+  expect(newestOf([first, conflict('kubectl')], 4)?.fact.say).toBe('write-refused');
+});

@@ -16,6 +16,8 @@ export function newestOf(
 ): Caption | undefined {
   const [kind, own] = view.split('/');
   const newest = captions.findLast(({ fact, objects: [subject] }) => {
+    // Components meet conflicts all the time, and simply try again.
+    if (fact.say === 'write-refused' && fact.who !== 'kubectl') return false;
     if (hidesSystem && (subject === undefined || isSystemKey(subject) || isInEveryNamespace(subject))) return false;
     const { who = '', node = /^kubelet@(.*)/.exec(who)?.[1] ?? own } = fact as { who?: string; node?: string };
     return kind !== 'node' || node === own;
