@@ -13,14 +13,13 @@ async function visit(page: Page, address: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-async function startWeb(page: Page, then: string): Promise<void> {
+const RUN_WEB = 'kubectl run web --image=nginx -l app=web && kubectl wait --for=condition=Ready pod/web';
+
+async function startWeb(page: Page, then: string, options = ''): Promise<void> {
   await asReturning(page);
-  await page.goto('index.html?seed=1');
+  await page.goto(`index.html?seed=1${options}`);
   await openTerminal(page);
-  await typeLine(
-    page,
-    `kubectl run web --image=nginx -l app=web && kubectl wait --for=condition=Ready pod/web && ${then}`,
-  );
+  await typeLine(page, `${RUN_WEB} && ${then}`);
 }
 
 test('a node port is offered, says which pod has answered, and explains a failure', async ({ page }) => {
@@ -65,4 +64,39 @@ test('`open` shows a forwarded port, whose page runs nothing and loads nothing',
   await expect(shown(page).getByRole('heading')).toBeVisible();
   expect(asked.filter((url) => /spy|two\.html/.test(url))).toEqual([]);
   await expect(page).not.toHaveTitle('1');
+});
+
+test('an Ingress and a load balancer are offered, and lead to the pod', { tag: '@long' }, async ({ page }) => {
+  await startWeb(
+    page,
+    [
+      'kubectl expose pod web --port=80 --type=LoadBalancer',
+      'kubectl apply -f examples/install/ingress-nginx.yaml',
+      "kubectl wait -A --for=condition=Ready pod -l 'app.kubernetes.io/component=controller' --timeout=2m",
+      "kubectl create ingress web --class=nginx --rule='shop.example.com/*=web:80'",
+      'sleep 90',
+      'echo "all"set',
+    ].join(' && '),
+    '&profile=cloud',
+  );
+  await expect(terminalOutput(page)).toContainText('allset');
+  await toolTab(page, 'browser').click();
+  for (const way of [/LoadBalancer web/, /shop\.example\.com.*Ingress web/]) {
+    await button(browser(page), way).click();
+    await expect(shown(page).getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web' }));
+    await button(page, say('browser.back')).last().click();
+  }
+});
+
+test('`minikube service` opens a node port', { tag: '@long' }, async ({ page }) => {
+  await asReturning(page);
+  await page.goto('index.html?seed=1');
+  await openTerminal(page);
+  await typeLine(
+    page,
+    `minikube start && ${RUN_WEB} && kubectl expose pod web --port=80 --type=NodePort && sleep 2 && minikube service web`,
+  );
+  await expect(shown(page).getByRole('heading')).toHaveText('Welcome to nginx!', { timeout: 90_000 });
+  await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web', node: 'minikube' }));
 });
