@@ -141,9 +141,9 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
         </div>
         <div>
           <Findings findings={findings} survey={survey} isFinal={isFinal} />
+          <Questions questions={questionsOf(progress, say, MOST_NAMES)} />
         </div>
       </div>
-      <Questions questions={questionsOf(progress, say, MOST_NAMES)} />
       {isFinal && (
         <div className={styles.actions}>
           {patches.length > 0 && status !== 'running' && (

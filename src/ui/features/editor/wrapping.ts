@@ -17,7 +17,10 @@ const indents = new MatchDecorator({
 export const wrapping: Extension = [
   EditorView.lineWrapping,
   EditorView.theme({
-    '.cm-content .cm-line': { paddingLeft: 'calc(6px + var(--hang, 0ch))', textIndent: 'calc(-1 * var(--hang, 0ch))' },
+    '.cm-content .cm-line': {
+      padding: '0 var(--space-2) 0 calc(6px + var(--hang, 0ch))',
+      textIndent: 'calc(-1 * var(--hang, 0ch))',
+    },
   }),
   ViewPlugin.define(
     (view) => ({

@@ -13,8 +13,8 @@ import type { Session } from '../../../session/session.ts';
 const FEWEST_ROWS = 3;
 /** The picture keeps more than half of its height. */
 const MOST_ROWS = 10;
-/** Any other tool, and a split dock, is as high as so many. */
-const TOOL_ROWS = 8;
+/** Any other tool, and a split dock, is as high as so many. The map then still fits without scrolling. */
+const TOOL_ROWS = 6;
 /** No more characters than these are needed to fill them. */
 const MOST_READ = 8_000;
 
