@@ -83,7 +83,8 @@ export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, it
     !isCount &&
       area.width >= LEAST.restarts &&
       showsRestarts(map) &&
-      restartCount(area, restartsOf(sheet.state, pod), true),
+      // It rises to keep clear of an icon. A version is lower than that.
+      restartCount(area, restartsOf(sheet.state, pod), !fitsOnTile(first.tag, area.width)),
     // A pod that requests do not reach is not at fault.
     (wait !== undefined || blockingWallOf(map, item) === undefined) && cornerBadge(item, wait),
   ];

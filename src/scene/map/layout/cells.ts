@@ -203,7 +203,7 @@ function tiled(
     room.y +
     (row.isThin
       ? Math.max(row.isStrung ? 0 : dropOf(row), (room.height - lines * (size + 4) + 4) / 2)
-      : dropOf(row) + Math.max(0.45 * spare, Math.min(lower, free - GAP)));
+      : dropOf(row) + Math.max(0.45 * spare, Math.min(lower, free)));
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
   // They leave room for the ring around a pod, if they can.
