@@ -64,6 +64,8 @@ export type RequestCause = { isMostly?: true } & (
   | { is: 'entry' | 'dead-node'; node: string }
   /** No name server has answered. `node` is that of the CoreDNS pod that was asked, if it is down. */
   | { is: 'dns'; node?: string }
+  /** The rules have led to a pod that had been told to stop, or to a new one without a readiness probe. */
+  | { is: 'stopping' | 'starting' }
   | { is: 'no-name'; name: string }
   | { is: 'no-endpoints'; service: string }
   | { is: 'old-address'; app: string; service: string }
@@ -86,6 +88,8 @@ export interface AnswerFacts {
   'api-down': Harmless & { because: 'apiserver' | 'etcd' | 'quorum' | 'other'; running: number; voters: number };
   'api-back': object;
   'data-lost': object;
+  /** kind or minikube has removed the cluster. `nodes` are those of the new one, if there is one. */
+  'cluster-replaced': { nodes: number; ready: number };
   'control-missing': Harmless & { who: Speaker };
   /** It works and fails in turns. `losers` keep losing their Leases, and `isSlow` means that writes take seconds. */
   'control-unsteady': { losers: readonly Speaker[]; isSlow: boolean };
@@ -132,7 +136,8 @@ export interface AnswerFacts {
   /** `pods` are the names of a StatefulSet's, in the order of their deletion. */
   'pods-removed': Pods & Timed & { who: Speaker; left: number; pods?: readonly string[] };
   'pods-lost': Pods & Timed & Evicted & { end: PodEnd; isBare: boolean };
-  'pods-released': Pods & { who: Speaker };
+  /** `owner` is the kind of their former controller. */
+  'pods-released': Pods & { who: Speaker; owner: string; leavesService: boolean };
   'pods-adopted': Pods & { who: Speaker };
   'pods-placed': Pods & { node?: string };
   'pods-cleared': Pods;

@@ -94,6 +94,8 @@ export function answerWordsIn(translation: Translation, sayFinding: (fact: Findi
             ? quoted(reasonIn(fact.message), MOST_REASON_WORDS)
             : quoted(fact.message, MOST_QUOTED_WORDS),
         };
+      case 'cluster-replaced':
+        return { isReady: fact.ready === fact.nodes };
       case 'control-missing':
         return { isScheduler: fact.who === 'scheduler' };
       case 'control-unsteady':

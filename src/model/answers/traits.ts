@@ -33,6 +33,7 @@ const TRAITS: Readonly<Record<AnswerFact['say'], readonly [Role, Topic]>> = {
   'api-down': ['outage', 'control-plane'],
   'api-back': ['event', 'control-plane'],
   'data-lost': ['loss', 'control-plane'],
+  'cluster-replaced': ['event', 'control-plane'],
   'control-missing': ['outage', 'control-plane'],
   'control-unsteady': ['trouble', 'control-plane'],
   'component-restarted': ['event', 'control-plane'],

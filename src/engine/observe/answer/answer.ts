@@ -6,11 +6,11 @@ import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { truthOf } from './conditions.ts';
 import { differencesOf } from './differences.ts';
-import { outagesOf } from './infrastructure.ts';
+import { outagesOf, replacementOf } from './infrastructure.ts';
 import { type Copy, Look } from './look.ts';
 import { withShortNames } from './names.ts';
 import { clauseOf, Phase } from './phase.ts';
-import { accountedFor, reasonsOfGap, remainderOf } from './reasons.ts';
+import { accountedFor, remainderOf } from './reasons.ts';
 import { type Onlooker, Recording } from './recording.ts';
 import { replacementsOf } from './replacements.ts';
 import { samenessOf, withPodsUntouched } from './sameness.ts';
@@ -56,6 +56,12 @@ export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onCh
       ofSteps.length > 0 ? [...outagesOf(whole).filter(({ fact }) => fact.say === 'api-down'), ...ofSteps] : nothing;
     return { ...times, clauses, findings: start.findings.map(({ id }) => id), ...(onlyReads && { onlyReads }) };
   }
+  // What was wrong with the old cluster is not repaired, and its users are gone.
+  const replacement = replacementOf(new Phase(changed, changed.looks.at(-2) ?? start, changed.end));
+  if (replacement.length > 0) {
+    const findings = changed.end.findings.flatMap(({ id, fact }) => (fact.say === 'no-cluster' ? id : []));
+    return { ...times, clauses: [...replacement, ...ofSteps], findings };
+  }
 
   const unchanged = new Recording(before, start);
   if (unchanged.hasTimedWork) yield* unchanged.pass(times.until);
@@ -71,8 +77,7 @@ export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onCh
   const felt = clausesOfUsers(changed, unchanged, timesOf(told), told).filter(
     ({ fact }) => !hasBadRules || fact.say !== 'no-request-fails',
   );
-  const gaps = felt.flatMap((one) => (one.fact.say === 'requests-failed' ? reasonsOfGap(changed, one) : []));
-  const clauses = [...withPodsUntouched(whole, told), ...checked([...felt, ...gaps])];
+  const clauses = [...withPodsUntouched(whole, told), ...checked(felt)];
   const remainder = remainderOf(changed, unchanged, clauses);
   const isEmpty = clauses.length === 0 && remainder.every(({ weight }) => weight === 'minor');
   const said = [...(isEmpty ? nothing : clauses), ...remainder];

@@ -79,6 +79,7 @@ const CONDITIONS: { readonly [Say in keyof AnswerFacts]: Condition<AnswerFacts[S
   'api-down': OBSERVED,
   'api-back': WHILE_API_WORKS,
   'data-lost': HAPPENED,
+  'cluster-replaced': HAPPENED,
   'control-missing': OBSERVED,
   'control-unsteady': OBSERVED,
   'component-restarted': HAPPENED,

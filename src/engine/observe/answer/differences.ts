@@ -4,7 +4,7 @@ import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFact, FindingFact } from '../../../words/facts.ts';
 import { truthOf } from './conditions.ts';
 import { clausesOfConfiguration } from './configuration.ts';
-import { clausesOfControlPlane, clausesOfNodes, outagesOf, unnoticedNodesOf } from './infrastructure.ts';
+import { clausesOfControlPlane, clausesOfNodes, outagesOf, replacementOf, unnoticedNodesOf } from './infrastructure.ts';
 import type { Look } from './look.ts';
 import { clausesOfObjects } from './objects.ts';
 import { clausesOfPermissions } from './permissions.ts';
@@ -24,6 +24,12 @@ export function* differencesOf(changed: Recording, unchanged: Recording): Genera
   /** By id, each with the last phase in which it was seen. */
   const states = new Map<string, { readonly state: Clause; readonly phase: Phase }>();
   for (const phase of phases) {
+    const replacement = replacementOf(phase);
+    if (replacement.length > 0) {
+      events = phase.isLast ? replacement : replacement.map(lighter);
+      states.clear();
+      continue;
+    }
     const own = eventsOf(phase).filter((clause) => !anyway.has(idOf(clause)));
     // A pod that is made again and fails again is news, although one would have failed anyway.
     const deeds = own.filter(({ fact, weight }) => weight !== 'minor' && !('by' in fact && fact.by === 'toleration'));
@@ -204,6 +210,11 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
     switch (fact.say) {
       case 'control-missing':
         return !has((other) => 'without' in other && (other.without === fact.who || other.say === 'pods-missing'));
+      case 'endpoints-changed':
+        return (
+          fact.to === 0 ||
+          !has((other) => other.say === 'pods-released' && other.leavesService && other.count === fact.left)
+        );
       case 'rules-kept':
         return !has(({ say }) => say === 'rules-stale');
       case 'pods-recover':

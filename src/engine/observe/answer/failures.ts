@@ -1,6 +1,8 @@
 /** Why the users' requests have failed, from what has really stopped each of them. */
+
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { RequestCause } from '../../../words/facts.ts';
@@ -15,8 +17,20 @@ interface Loss {
   readonly cause: RequestCause | undefined;
 }
 
+/** What matters here of a recorded write. */
+interface Write<T extends KubernetesObject = KubernetesObject> {
+  readonly at: number;
+  readonly object: T;
+  readonly before: T | undefined;
+  readonly after: T | undefined;
+}
+
 /** A cause of so many losses is named without a "mostly". */
 const NEARLY_ALL = 0.9;
+/** Rules that still lead to a deleted pod after so long are out of date for another reason. */
+const RULES_FOLLOW_MS = 5_000;
+/** A program that does not listen after so long is not merely starting. */
+const STARTING_MS = 60_000;
 
 export class Failures {
   private readonly losses = new Map<number, Loss>();
@@ -24,8 +38,11 @@ export class Failures {
   private readonly seen = new WeakSet<Request>();
   private readonly start: Look;
   private readonly workloadOf: (object: KubernetesObject) => KubernetesObject;
+  private readonly writes: readonly Write[];
 
-  constructor(start: Look, workloadOf: (object: KubernetesObject) => KubernetesObject) {
+  /** `writes` grows with the recording. */
+  constructor(start: Look, workloadOf: (object: KubernetesObject) => KubernetesObject, writes: readonly Write[]) {
+    this.writes = writes;
     this.start = start;
     this.workloadOf = workloadOf;
   }
@@ -71,10 +88,25 @@ export class Failures {
     if (node !== undefined && node === target.first) return { is: 'entry', node };
     if (node !== undefined) return endpoint?.pod && endpoint.node === node ? { is: 'dead-node', node } : undefined;
     if (failure.because === 'no-route') return this.oldAddressOf(copy, request);
+    if (failure.because === 'nobody-listens' || failure.because === 'nobody-there' || failure.because === 'reset')
+      return this.passingPodAt(failure.address, request.sentAt);
     // Rules that nobody updates may reject requests for a Service that has endpoints.
     const isRejected = failure.because === 'rejected' && copy.kernel.processes.has(`kube-proxy@${failure.machine}`);
     const service = isRejected || failure.because === 'no-backend' ? rejectingServiceOf(failure) : undefined;
     return service === undefined ? undefined : { is: 'no-endpoints', service: nameOf(service) };
+  }
+
+  /** The pod with that address was just stopping or starting. */
+  private passingPodAt(address: string, at: number): RequestCause | undefined {
+    const [ip] = address.split(':');
+    const writes = (this.writes as Write<Pod>[]).filter(
+      ({ object }) => object.kind === 'Pod' && object.status?.podIP === ip,
+    );
+    const deletion = writes.find(({ object, after }) => !after || isBeingDeleted(object));
+    if (deletion && Math.abs(at - deletion.at) <= RULES_FOLLOW_MS) return { is: 'stopping' };
+    const start = writes.find(({ object, before }) => isReady(object) && !(before && isReady(before)));
+    const isUnprobed = start?.object.spec.containers.every((one) => !one.readinessProbe && !one.startupProbe);
+    return start && isUnprobed && !deletion && at - start.at <= STARTING_MS ? { is: 'starting' } : undefined;
   }
 
   /** The sender has kept the address of a Service that has been created again since. */

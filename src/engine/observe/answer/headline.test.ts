@@ -118,9 +118,73 @@ const QUICK: readonly Case[] = [
     headline: /Service prices has 1 ready endpoint/,
     users: /^(?!.*no ready endpoints)/,
   },
+  {
+    ask: 'a pod is relabelled',
+    on: 'shop',
+    steps: ['kubectl label pod $POD app=debug --overwrite'],
+    headline: /^One running pod leaves its ReplicaSet and its Service\. One new pod is ready\.$/,
+    users: /^No request failed\.$/,
+  },
+  {
+    ask: 'a readiness probe begins to fail',
+    on: 'web',
+    steps: ['kubectl exec $POD -- rm /usr/share/nginx/html/index.html'],
+    headline: /gets no requests, but is not restarted/,
+    wrong: /^The readiness probe of Deployment web/,
+  },
+  {
+    ask: 'a cluster is started',
+    on: 'shop',
+    given: [BAD_SELECTOR],
+    steps: ['minikube start'],
+    headline: /^A new cluster runs, with one Ready node\.$/,
+    users: NOTHING,
+    wrong: NOTHING,
+  },
+  {
+    ask: 'the cluster is deleted',
+    on: 'shop',
+    steps: ['kind delete cluster'],
+    headline: /^The cluster is deleted, with everything in it\.$/,
+    users: NOTHING,
+    wrong: NOTHING,
+  },
+  {
+    ask: 'an app that the users do not reach is restarted',
+    on: 'shop',
+    given: [apply(workload('Deployment', 'other', 'replicas: 2'))],
+    steps: ['kubectl rollout restart deployment other'],
+    headline: /new ReplicaSet/,
+    users: NOTHING,
+  },
+  {
+    ask: 'an app that the users reach through another one is scaled down',
+    on: 'proxied',
+    steps: ['kubectl scale deployment api --replicas=1'],
+    headline: /deletes one pod of api/,
+    users: /^No request failed\.$/,
+  },
+  {
+    ask: 'pods without a preStop hook are restarted under load',
+    on: 'web',
+    given: [
+      `kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/lifecycle"}]'`,
+      { act: 'ask', users: { to: 'Service/default/web', perSecond: 10 } },
+    ],
+    steps: ['kubectl rollout restart deployment web'],
+    headline: /at least 3 are always ready/,
+    users: /failed.*, because pods got SIGTERM before the nodes’ rules changed\.$/,
+  },
 ];
 
 const FURTHER: readonly Case[] = [
+  {
+    ask: 'an app is deployed on a new cluster',
+    on: 'web',
+    steps: ['kind create cluster', 'kubectl create deployment first --image=nginx'],
+    headline: /^One new pod .*is ready/,
+    wrong: NOTHING,
+  },
   {
     ask: 'a stray pod with the Service’s label listens on another port',
     on: 'web',
@@ -140,12 +204,6 @@ const FURTHER: readonly Case[] = [
     steps: [apply(workload('Deployment', 'api', 'replicas: 1', `containers: [${container('command: ["false"]')}]`))],
     headline: /^One pod of api keeps crashing/,
     wrong: /code 1/,
-  },
-  {
-    ask: 'a pod is relabelled',
-    on: 'shop',
-    steps: ['kubectl label pod $POD app=debug --overwrite'],
-    headline: /releases one pod, which keeps running\. One new pod is ready/,
   },
   {
     ask: 'a stray pod has the Service’s label',

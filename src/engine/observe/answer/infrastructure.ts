@@ -59,6 +59,17 @@ function whyApiIsDown(look: Look): AnswerFacts['api-down'] {
   return { because, running: 0, voters: 0 };
 }
 
+/** Empty unless kind or minikube has removed the machines. Nothing of the old cluster is worth a word then. */
+export function replacementOf(phase: Phase): Clause[] {
+  const removal = phase.within(phase.recording.clusterRemovals).at(-1);
+  if (removal === undefined) return [];
+  const nodes = phase.to.list<Node>('Node');
+  const fact = { say: 'cluster-replaced', nodes: nodes.length, ready: nodes.filter(isReady).length } as const;
+  if (nodes.length === 0 && phase.to.serverHosts.length > 0) return [];
+  const joins = phase.writesOf<Node>('Node').filter(({ delivered }) => delivered > removal.delivered);
+  return [clauseOf(fact, 'decisive', [removal, ...firstOfEach(joins, ({ object }) => isReady(object))])];
+}
+
 /** How the control plane gets over the loss of an instance. */
 export function clausesOfControlPlane(phase: Phase): Clause[] {
   const { from, to } = phase;

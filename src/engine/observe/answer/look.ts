@@ -13,6 +13,7 @@ import type { UsersState } from '../../inputs/users/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { endpointsIn } from '../../os/network/packet-filter.ts';
 import { networkOf } from '../../packets/machine-network.ts';
+import type { FullDiagnosis } from '../diagnosis/findings.ts';
 import { health } from '../health.ts';
 import type { StoryCopy } from '../story/lookahead.ts';
 
@@ -20,7 +21,7 @@ import type { StoryCopy } from '../story/lookahead.ts';
 export interface Copy extends ActTarget, StoryCopy {
   fork(): Copy;
   store(): Store | undefined;
-  examine(): { readonly findings: readonly Finding[] };
+  examine(): Pick<FullDiagnosis, 'findings' | 'reachOfUsers'>;
   terminal(id: string, since?: number): TerminalView;
   usersState(): UsersState | undefined;
   advanceToPosition(position: Position): void;
@@ -58,6 +59,8 @@ export class Look {
   readonly faults: readonly ActiveFault[];
   /** Those who are sending requests. */
   readonly users: readonly UsersView[];
+  /** The keys of the routes, Services and workloads that they depend on. */
+  readonly reachOfUsers: ReadonlySet<string>;
 
   constructor(copy: Copy) {
     const { kernel } = copy;
@@ -67,9 +70,11 @@ export class Look {
     this.health = health(kernel);
     this.serverHosts = [...kernel.machines.values()].flatMap(({ name, ran }) => (ran.has('apiserver') ? name : []));
     this.etcdLeader = etcdLeaderIn(kernel);
-    this.findings = copy.examine().findings;
+    const diagnosis = copy.examine();
+    this.findings = diagnosis.findings;
     this.faults = [...copy.faults];
     this.users = copy.users().filter(({ isAsking, isScript }) => isAsking && !isScript);
+    this.reachOfUsers = this.users.length > 0 ? diagnosis.reachOfUsers() : new Set();
     for (const { value } of copy.store()?.keys.values() ?? [])
       if (value?.kind !== undefined && !NOISE.has(value.kind)) this.objects.set(keyIn(value), value);
     for (const { name, powered } of kernel.machines.values()) if (powered) this.addMachine(kernel, name);

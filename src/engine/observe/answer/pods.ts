@@ -24,6 +24,7 @@ import {
 } from './phase.ts';
 import type { Restart, Write } from './recording.ts';
 import { namesInOrder, rolloutOf } from './rollouts.ts';
+import { isEndpoint } from './services.ts';
 import { evictionReasonOf } from './waits.ts';
 
 /** A pod whose containers were restarted so often is in a crash loop. */
@@ -51,7 +52,7 @@ export function clausesOfPods(phase: Phase, app: App): Clause[] {
   const turnover = rolloutOf(phase, app, lost, made) ?? turnoverOf(phase, app, lost, made);
   return [
     ...turnover,
-    ...ownersOf(app),
+    ...ownersOf(phase, app),
     ...restartsOf(phase, app),
     ...progressOf(phase, app, made),
     ...scratchOf(app, lost, made),
@@ -216,7 +217,7 @@ export function readinessOf(app: App, pods: readonly { readonly object: Pod }[])
 }
 
 /** Pods that their controller has let go or taken over. Those that a deletion leaves behind are told with that. */
-function ownersOf(app: App): Clause[] {
+function ownersOf({ from, to }: Phase, app: App): Clause[] {
   const changes = app.writes.filter(
     ({ before, after, who, isByUser }) =>
       before &&
@@ -226,10 +227,12 @@ function ownersOf(app: App): Clause[] {
       !controllerOf(before) !== !controllerOf(after),
   );
   return [...groupBy(changes, ({ object }) => controllerOf(object) === undefined)].map(([isReleased, writes]) => {
-    const [{ who }] = writes;
+    const [{ who, before }] = writes;
+    const owner = (before && controllerOf(before)?.kind) ?? '';
+    const leavesService = writes.every(({ object }) => isEndpoint(from, object) && !isEndpoint(to, object));
     const pods = { count: writes.length, apps: [app.name], who };
     const fact = isReleased
-      ? ({ say: 'pods-released', ...pods } as const)
+      ? ({ say: 'pods-released', ...pods, owner, leavesService } as const)
       : ({ say: 'pods-adopted', ...pods } as const);
     return clauseOf(fact, 'decisive', writes, [app.key, ...writes.map(({ key }) => key)]);
   });

@@ -14,9 +14,9 @@ import type { Recording } from './recording.ts';
 /**
  * `infrastructure`: a machine or a component is down, which the step itself or another clause has said. `symptom`: it only
  * repeats a symptom, or something that other clauses say. `obstacle`: a detail that says what keeps Kubernetes from making
- * up for a cause, whereas other details are evidence. `gap`: it explains requests that failed for a moment.
+ * up for a cause, whereas other details are evidence.
  */
-type Category = 'infrastructure' | 'symptom' | 'obstacle' | 'gap';
+type Category = 'infrastructure' | 'symptom' | 'obstacle';
 
 const CATEGORIES: Readonly<Record<Category, readonly FindingFact['say'][]>> = {
   infrastructure: [
@@ -54,7 +54,6 @@ const CATEGORIES: Readonly<Record<Category, readonly FindingFact['say'][]>> = {
     'call-impossible',
   ],
   obstacle: ['pods-tolerate', 'volume-pinned', 'volume-confined', 'limit-is-default', 'limit-range-rules'],
-  gap: ['stops-before-rules', 'ready-too-soon'],
 };
 
 const is = (category: Category, { say }: FindingFact): boolean => CATEGORIES[category].includes(say);
@@ -171,12 +170,3 @@ const isUnexplained = ({ fact }: Clause): boolean =>
   (fact.say === 'pods-failing' || fact.say === 'pods-pending' || fact.say === 'rollout-stalls') &&
   !('without' in fact) &&
   !('isByProbe' in fact && fact.isByProbe);
-
-/** Why some requests failed on the way, although all is well in the end. */
-export function reasonsOfGap({ findingsAtFailure = [] }: Recording, failure: Clause): Clause[] {
-  return findingsAtFailure
-    .flatMap(({ fact, details }) => [fact, ...details])
-    .filter((fact) => is('gap', fact))
-    .slice(0, 1)
-    .map((finding) => ({ ...failure, fact: { say: 'reason', finding }, weight: 'context' }));
-}

@@ -4,7 +4,6 @@ import { controllerOf, isStartedByHand, type KubernetesObject } from '../../../m
 import type { HealthLine } from '../../../model/cluster.ts';
 import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
-import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
 import type { RequestCause, Speaker } from '../../../words/facts.ts';
 import type { EtcdEvent } from '../../components/etcd/messages.ts';
@@ -63,8 +62,6 @@ const LONGEST_WAIT_MS = 3_600_000;
 const MOST_MESSAGES = 300_000;
 /** Requests cost far more than everything else, so the users stop after so many. */
 const MOST_REQUESTS = 15_000;
-/** The diagnosis is asked so long after requests have begun to fail. */
-const DIAGNOSED_AFTER_MS = 2_000;
 /** These act on a timer, however quiet the cluster is. */
 const TIMED_KINDS = ['HorizontalPodAutoscaler', 'CronJob'];
 
@@ -84,6 +81,8 @@ export class Recording {
   copy: Copy;
   /** The first is from before any step. The others are from before a later step or the end of a fault, and from the end. */
   readonly looks: Look[];
+  /** When kind or minikube has removed all machines. */
+  readonly clusterRemovals: Occurrence[] = [];
   /** When a step was taken, or a fault began or ended on its own. */
   readonly stepTimes: number[] = [];
   readonly writes: Write[] = [];
@@ -99,8 +98,6 @@ export class Recording {
   readonly healthChanges: (HealthLine & Omit<Occurrence, 'message'>)[] = [];
   readonly requests: RequestCount[] = [];
   readonly failures: Failures;
-  /** What the diagnosis said when requests had just begun to fail. */
-  findingsAtFailure: readonly Finding[] | undefined;
   /** A person has asked the API server for a change, whether or not it was made. */
   hasAskedToWrite = false;
   /** Since then the users have sent nothing, because they had sent too much. */
@@ -109,7 +106,7 @@ export class Recording {
   private readonly known = new Map<string, KubernetesObject>();
   private readonly heard = new Set<string>();
   private readonly onAskedToWrite: (() => void) | undefined;
-  private readonly firstRevision: number;
+  private firstRevision: number;
   private readonly mostDelivered: number;
   private onlooker: Onlooker | undefined;
   /** When it is worth asking again whether anything is going to happen. */
@@ -126,7 +123,7 @@ export class Recording {
     this.onAskedToWrite = onAskedToWrite;
     this.copy = copy;
     this.looks = [start];
-    this.failures = new Failures(start, (object) => this.workloadOf(object));
+    this.failures = new Failures(start, (object) => this.workloadOf(object), this.writes);
     this.newsAt = copy.now;
     this.firstRevision = copy.store()?.revision ?? 0;
     this.mostDelivered = copy.kernel.delivered + MOST_MESSAGES;
@@ -296,6 +293,7 @@ export class Recording {
     for (let hasArrived = false; !hasArrived && !isDone?.(); ) {
       let left = MESSAGES_AT_ONCE;
       hasArrived = copy.advanceTo(target, (message) => {
+        this.seeNewData(message);
         this.see(message);
         if (this.onlooker?.see(message)) this.onlooker = undefined;
         return --left <= 0 || isDone?.() === true;
@@ -321,8 +319,6 @@ export class Recording {
     const failed = unservedOf(total) - countBefore.failed;
     if (failed > (requests.at(-1)?.failed ?? 0)) this.failures.sample(copy, this.userNames);
     requests.push({ at: copy.now, sent, failed });
-    if (!this.findingsAtFailure && requests.some(({ at, failed }) => failed > 0 && at <= copy.now - DIAGNOSED_AFTER_MS))
-      this.findingsAtFailure = copy.examine().findings;
     if (sent < MOST_REQUESTS || copy.list('HorizontalPodAutoscaler').length > 0) return;
     this.usersStoppedAt = copy.now;
     this.part();
@@ -377,6 +373,13 @@ export class Recording {
     this.known.set(object.metadata.uid ?? '', object);
     this.newsAt = this.copy.now;
     if (!isSystemKey(keyIn(object))) this.appNewsAt = this.copy.now;
+  }
+
+  /** A new etcd counts its revisions anew. */
+  private seeNewData({ id: message, body, dueAt: at }: Message): void {
+    if (body.type !== 'machineNews' || !body.isNewData) return;
+    this.firstRevision = 0;
+    if (body.replaced) this.clusterRemovals.push({ at, message, delivered: this.copy.kernel.delivered });
   }
 
   private seeEvent({ reason, message = '', involvedObject }: Event): void {

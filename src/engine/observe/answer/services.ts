@@ -22,6 +22,10 @@ export function endpointsOf(look: Look, service: string): Endpoint[] {
   return [...groupBy(all, ({ targetRef }) => targetRef?.uid ?? {}).values()].map(([first]) => first);
 }
 
+/** Whether any Service leads to it. */
+export const isEndpoint = (look: Look, { metadata }: Pod): boolean =>
+  readyIn(look.list<EndpointSlice>('EndpointSlice')).some(({ targetRef }) => targetRef?.uid === metadata.uid);
+
 const writesOf = (phase: Phase, service: string): Write<EndpointSlice>[] =>
   phase.writesOf<EndpointSlice>('EndpointSlice').filter(({ object }) => serviceOf(object) === service);
 

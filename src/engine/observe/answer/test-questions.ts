@@ -111,7 +111,7 @@ const ROWS: readonly Row[] = [
     'a pod is relabelled',
     'shop',
     ['kubectl label pod $POD app=debug --overwrite'],
-    [/releases one pod/, /One new pod is ready/],
+    [/running pod leaves its ReplicaSet and its Service/, /One new pod is ready/],
   ],
   [
     'a pod gets its label back',

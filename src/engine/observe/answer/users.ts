@@ -1,5 +1,7 @@
 /** What the users feel of a change. */
-import { keyIn } from '../../../model/objects/keys.ts';
+import { topicOf } from '../../../model/answers/traits.ts';
+import { isAddOn } from '../../../model/apps/add-ons.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFact, FindingFact, RequestCause } from '../../../words/facts.ts';
 import { nameOf } from '../diagnosis/cause.ts';
@@ -38,11 +40,13 @@ export function clausesOfUsers(
     const before = requests.findLast(({ at }) => at <= last.at - LATELY_MS) ?? { sent: 0, failed: 0 };
     const isAll =
       last.failed - before.failed >= ALL * (last.sent - before.sent) || percentsOf(end).every((one) => one === 0);
+    // A pod that never listens only seems to be starting.
+    const cause = changed.failures.mainCause(last.at - LATELY_MS);
     const fact = {
       say: 'requests-keep-failing',
       isAll: isAll && last.sent > before.sent,
       isAsBefore: wouldFail,
-      ...unlessTold(changed.failures.mainCause(last.at - LATELY_MS), told),
+      ...unlessTold(cause?.is === 'starting' ? undefined : cause, told),
     } as const;
     return [clauseOf(fact, wouldFail ? 'notable' : 'decisive', [first ?? start, { at: settledAt }])];
   }
@@ -62,7 +66,9 @@ export function clausesOfUsers(
       0,
       ...changed.looks.flatMap(({ users }) => users.map(({ optionalCalls = [] }) => optionalCalls.length)),
     );
-    return hasSeenAll ? [clauseOf({ say: 'no-request-fails', optional }, 'reason', [{ at: settledAt }])] : [];
+    // Said of an app that the users do not reach, it would seem to prove that the app had no downtime.
+    const isProof = hasSeenAll && (told.length === 0 || told.some((clause) => concernsUsers(clause, changed)));
+    return isProof ? [clauseOf({ say: 'no-request-fails', optional }, 'reason', [{ at: settledAt }])] : [];
   }
   // Failures that would have happened anyway cannot be told from the others.
   const anyway = unchanged.requests.at(-1)?.failed ?? 0;
@@ -73,9 +79,20 @@ export function clausesOfUsers(
   // Calls to a Service that is only being created would not have worked without it either.
   const isNew = (name: string): boolean => !start.list('Service').some((one) => nameOf(keyIn(one)) === name);
   if (cause?.is === 'no-endpoints' && !cause.isMostly && isNew(cause.service)) return [];
-  const why = unlessTold(cause, told);
+  // If a later step has ended the failures, the pods might never have listened.
+  const why = cause?.is === 'starting' && changed.stepTimes.length > 1 ? {} : unlessTold(cause, told);
   const fact = { say: 'requests-failed', count: last.failed, forMs: latest.at - before.at, isAll, ...why } as const;
   return [clauseOf(fact, isAll ? 'decisive' : 'reason', [latest, { at: Math.min(...times, settledAt) }])];
+}
+
+/** Whether it is about something that their requests pass through, or about the cluster below that. */
+function concernsUsers({ fact, objects }: Clause, { looks }: Recording): boolean {
+  if (objects.length === 0) return topicOf(fact) !== 'steps';
+  const isNeeded = (key: string, look: Look): boolean => {
+    const object = look.objects.get(key);
+    return look.reachOfUsers.has(key) || (object !== undefined && (object.kind === 'Node' || isAddOn(object)));
+  };
+  return objects.some((key) => isSystemKey(key) || looks.some((look) => isNeeded(key, look)));
 }
 
 /** These say why pods cannot look up names. */

@@ -54,6 +54,13 @@ export class CallGraph {
     return own.has(key) ? [USERS, ...wayIn(own, key)] : wayIn(this.#before, key);
   }
 
+  /** The keys of all that the users' requests pass through or depend on. */
+  get reachOfUsers(): ReadonlySet<string> {
+    const own: Predecessors = new Map();
+    this.#walkFrom(USERS, own);
+    return new Set(own.keys());
+  }
+
   /** The Service that gets the requests of these users. Those who call a route or an address name none. */
   serviceOf(users: UsersView): string {
     const { route, service, failure, endpoints } = users;

@@ -39,6 +39,8 @@ export interface FullDiagnosis extends Diagnosis {
   readonly candidates: ReadonlyMap<string, readonly Repair[]>;
   /** The ids of the faults that findings stand for. */
   readonly faults: ReadonlyMap<string, string | undefined>;
+  /** The keys of the routes, Services and workloads that the users depend on. Call it before the cluster goes on. */
+  reachOfUsers(): ReadonlySet<string>;
 }
 
 const MOST_DETAILS = 3;
@@ -80,6 +82,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
   return {
     apps,
     findings: inOrderOfHarm([...groups].map(([id, same]) => findingOf(id, same, graph))),
+    reachOfUsers: () => graph().reachOfUsers,
     faults: new Map([...groups].map(([id, [{ cause }]]) => [id, cause.fault])),
     candidates: new Map(
       [...groups].map(([id, same]) => [id, same.find(({ cause }) => cause.repairs?.length)?.cause.repairs ?? []]),
