@@ -3,6 +3,7 @@ import type { Answer } from '../../model/protocol/answer.ts';
 import { AFTERWORDS, type Beat, ENDINGS } from '../../model/protocol/story.ts';
 import { stopIfPartMissed } from '../kernel/parts.ts';
 import type { AnswerWork, Audience, Onlooker } from './answer/answer.ts';
+import type { Witness } from './happenings/witness.ts';
 import { type Foresight, Lookahead, type StoryCopy } from './story/lookahead.ts';
 
 /**
@@ -138,12 +139,12 @@ export class Consequences implements Foresight {
     };
     if (!this.action.isBrief) return { ...this.alone(), work: this.action.record({ onChange }) };
     const onlooker: Onlooker = {
-      begin: (copy) => {
-        pass.story = storyOf(copy);
+      begin: (copy, witness) => {
+        pass.story = storyOf(copy, witness);
       },
-      see: (message) => {
+      see: (message, happenings) => {
         this.count?.();
-        return pass.story?.see(message) === true;
+        return pass.story?.see(message, happenings) === true;
       },
       watchesUsers: () => pass.story?.watchesUsers !== false,
       takeOver: () => {
@@ -169,7 +170,8 @@ export class Consequences implements Foresight {
   }
 }
 
-const storyOf = (copy: StoryCopy): Lookahead => new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
+const storyOf = (copy: StoryCopy, witness?: Witness): Lookahead =>
+  new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true, witness);
 
 /** The places of the idle steps that nothing but a summary follows. */
 function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {

@@ -13,12 +13,12 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFact, AnswerFacts } from '../../../words/facts.ts';
+import type { Write } from '../happenings/happening.ts';
 import { isolates, TYPES_OF } from './configuration.ts';
 import { isClosed } from './infrastructure.ts';
 import { hasRunOn, type Look } from './look.ts';
 import { isPermitted } from './permissions.ts';
 import { claimKeysOf, disruptionOf, isLive, nodeOf, type Phase, revisionOf } from './phase.ts';
-import type { Write } from './recording.ts';
 import { endpointsOf } from './services.ts';
 
 /** A clause, the phase of which it was said, and the moment at which it is checked. */

@@ -5,11 +5,11 @@ import { selects } from '../../../model/api/selectors.ts';
 import { groupBy } from '../../../model/lists.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
+import type { Write } from '../happenings/happening.ts';
 import { changedKeysOf, isUpdated, mountsOf, updatesFiles } from '../mounts.ts';
 import { hasRunOn } from './look.ts';
 import { namedOf } from './objects.ts';
 import { type App, clauseOf, isLive, type Phase } from './phase.ts';
-import type { Write } from './recording.ts';
 
 export function clausesOfConfiguration(phase: Phase, app: App): Clause[] {
   const pods = app.after.filter((pod) => isLive(pod) && hasRunOn(pod, phase.from, phase.to));
@@ -54,8 +54,8 @@ function changeOf(phase: Phase, app: App, pods: readonly Pod[], write: Write<Con
     );
   const updates = pods.flatMap((pod) => {
     const mounts = mountsOf(pod, object, changed);
-    const written = phase.within(phase.recording.writtenVolumes);
-    return written.find(({ at, path }) => at >= write.at && updatesFiles(path, pod, mounts)) ?? [];
+    const written = phase.noted('volume-written');
+    return written.find(({ at, detail = '' }) => at >= write.at && updatesFiles(detail, pod, mounts)) ?? [];
   });
   const apps = [app.name];
   const keys = [app.key, key];

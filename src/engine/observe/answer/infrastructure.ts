@@ -8,9 +8,9 @@ import { keyOf } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFacts } from '../../../words/facts.ts';
 import { componentOf, hostOf } from '../../kernel/types.ts';
+import type { Write } from '../happenings/happening.ts';
 import { hasRunOn, type Look } from './look.ts';
 import { clauseOf, disruptionOf, isLive, nodeOf, type Phase } from './phase.ts';
-import type { Write } from './recording.ts';
 import { briefAbsencesOf, toleratedOn } from './waits.ts';
 
 const ELECTED = { scheduling: 'scheduler', controllers: 'controller-manager' } as const;
@@ -108,19 +108,19 @@ function leaderIn(look: Look, id: keyof typeof ELECTED): string | undefined {
 
 /** The first component that starts again. The others have only followed it. */
 function restartsOf(phase: Phase): Clause[] {
-  const { recording, from, to } = phase;
-  const starts = phase.within(recording.startedProcesses).filter(({ address }) => to.processes.has(address));
-  const hasBooted = (host: string): boolean => starts.some(({ address }) => address === `machine@${host}`);
+  const { from, to } = phase;
+  const starts = phase.noted('process-started').filter(({ by }) => to.processes.has(by));
+  const hasBooted = (host: string): boolean => starts.some(({ by }) => by === `machine@${host}`);
   const start = [...CONTROL_PLANE, 'kube-proxy', 'containerd', 'kubelet']
-    .flatMap((component) => starts.filter(({ address }) => componentOf(address) === component))
-    .find(({ address }) => from.powered.has(hostOf(address)) && !hasBooted(hostOf(address)));
+    .flatMap((component) => starts.filter(({ by }) => componentOf(by) === component))
+    .find(({ by }) => from.powered.has(hostOf(by)) && !hasBooted(hostOf(by)));
   if (start === undefined) return [];
-  const component = componentOf(start.address);
-  const who = CONTROL_PLANE.includes(component) ? component : start.address;
+  const component = componentOf(start.by);
+  const who = CONTROL_PLANE.includes(component) ? component : start.by;
   const isByKubelet = component !== 'kubelet' && component !== 'containerd';
   const fact = { say: 'component-restarted', who, isByKubelet } as const;
   // The time since a repair would be taken for the length of the outage.
-  if (!from.processes.has(start.address)) return [clauseOf(fact, isByKubelet ? 'notable' : 'context', [start])];
+  if (!from.processes.has(start.by)) return [clauseOf(fact, isByKubelet ? 'notable' : 'context', [start])];
   return [clauseOf({ ...fact, afterMs: phase.delayOf(start) }, 'decisive', [start])];
 }
 

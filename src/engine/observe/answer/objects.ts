@@ -7,9 +7,9 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { compareKinds, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { nameOf } from '../diagnosis/cause.ts';
+import type { Write } from '../happenings/happening.ts';
 import { hasRunOn, uidOf } from './look.ts';
 import { claimKeysOf, clauseOf, isLive, isMirror, type Phase } from './phase.ts';
-import type { Write } from './recording.ts';
 
 const MOST_FIELDS = 20;
 /** Every namespace has these, so that they go with it is no news. */

@@ -1,6 +1,7 @@
 /** The time between two looks at a recorded cluster, with the indexes that all clauses need. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { hasEnded } from '../../../model/pods/pod-status.ts';
@@ -8,9 +9,10 @@ import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFact, Weight } from '../../../words/facts.ts';
 import { nameOf } from '../diagnosis/cause.ts';
+import type { Occurrence, Restart, What, Write } from '../happenings/happening.ts';
 import { causesOf } from '../why.ts';
 import { type Look, uidOf } from './look.ts';
-import type { Occurrence, Recording, Write } from './recording.ts';
+import type { Noted, Recording } from './recording.ts';
 
 /** A workload at the top of its chain of owners, or a pod without an owner. */
 export interface App {
@@ -31,6 +33,7 @@ export class Phase {
   readonly writes: readonly Write[];
   /** The cluster's own workloads are among them only if a step has changed them directly. */
   readonly apps: readonly App[];
+  private restarts: ReadonlyMap<string, (Occurrence & Restart)[]> | undefined;
 
   constructor(recording: Recording, from: Look, to: Look) {
     this.recording = recording;
@@ -51,6 +54,18 @@ export class Phase {
 
   within<T extends { readonly delivered: number }>(all: readonly T[]): T[] {
     return all.filter(({ delivered }) => delivered > this.from.delivered && delivered <= this.to.delivered);
+  }
+
+  noted(what: What): Noted[] {
+    return this.within(this.recording.noted).filter((one) => one.what === what);
+  }
+
+  restartsOf(pod: Pod): (Occurrence & Restart)[] {
+    this.restarts ??= groupBy(
+      this.noted('container-restarted').map((one) => ({ ...one, ...(one.restart as Restart) })),
+      ({ podUid }) => podUid,
+    );
+    return this.restarts.get(uidOf(pod)) ?? [];
   }
 
   writesOf<T extends KubernetesObject>(kind: string): Write<T>[] {
@@ -112,6 +127,8 @@ export const isMirror = ({ metadata }: KubernetesObject): boolean =>
 
 /** It is neither being deleted nor over. */
 export const isLive = (pod: Pod): boolean => pod.metadata.deletionTimestamp === undefined && !hasEnded(pod);
+
+export const becomesReady = ({ change }: Write): boolean => change === 'pod-ready';
 
 export const claimKeysOf = (pod: Pod): string[] =>
   (pod.spec.volumes ?? []).flatMap((one) => claimKeyIn(pod, one) ?? []);

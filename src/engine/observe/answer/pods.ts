@@ -9,9 +9,11 @@ import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFacts, PodEnd } from '../../../words/facts.ts';
 import { isSameImage } from '../diagnosis/containers.ts';
+import type { Restart, Write } from '../happenings/happening.ts';
 import { type Look, uidOf } from './look.ts';
 import {
   type App,
+  becomesReady,
   claimKeysOf,
   clauseOf,
   commonOf,
@@ -22,7 +24,6 @@ import {
   type Phase,
   revisionOf,
 } from './phase.ts';
-import type { Restart, Write } from './recording.ts';
 import { namesInOrder, rolloutOf } from './rollouts.ts';
 import { isEndpoint } from './services.ts';
 import { evictionReasonOf } from './waits.ts';
@@ -205,9 +206,6 @@ function replacementOf(phase: Phase, app: App, end: PodEnd, lost: readonly Write
 const nodesOf = (app: App, made: readonly Write<Pod>[]): (string | undefined)[] =>
   made.map(({ object }) => app.writes.findLast((one) => uidOf(one.object) === uidOf(object))?.object.spec.nodeName);
 
-const becomesReady = ({ before, after }: Write<Pod>): boolean =>
-  after !== undefined && isReady(after) && !(before && isReady(before));
-
 /** The writes with which these pods became ready. Undefined unless each did so once, and has stayed ready. */
 export function readinessOf(app: App, pods: readonly { readonly object: Pod }[]): Write<Pod>[] | undefined {
   const objects = pods.map(({ object }) => object);
@@ -219,12 +217,11 @@ export function readinessOf(app: App, pods: readonly { readonly object: Pod }[])
 /** Pods that their controller has let go or taken over. Those that a deletion leaves behind are told with that. */
 function ownersOf({ from, to }: Phase, app: App): Clause[] {
   const changes = app.writes.filter(
-    ({ before, after, who, isByUser }) =>
-      before &&
-      after &&
+    ({ change, before, object, who, isByUser }) =>
+      change === 'owner-changed' &&
       !isByUser &&
       who !== 'generic-garbage-collector' &&
-      !controllerOf(before) !== !controllerOf(after),
+      !controllerOf(before ?? object) !== !controllerOf(object),
   );
   return [...groupBy(changes, ({ object }) => controllerOf(object) === undefined)].map(([isReleased, writes]) => {
     const [{ who, before }] = writes;
@@ -246,11 +243,10 @@ function restartsOf(phase: Phase, app: App): Clause[] {
     if (isOutOfMemory) return 'memory';
     return recording.killedByProbe.has(podUid) ? 'probe' : 'exit';
   };
-  const byPod = groupBy(phase.within(recording.restarts), ({ podUid }) => podUid);
   const restarts = app.after.filter(isLive).flatMap((pod) => {
-    const own = byPod.get(uidOf(pod));
-    const isOver = own !== undefined && own.length < LOOPING_RESTARTS * pod.spec.containers.length && to.runs(pod);
-    return isOver && isAmong(pod, app.before) ? own[0] : [];
+    const own = phase.restartsOf(pod);
+    const isOver = own.length < LOOPING_RESTARTS * pod.spec.containers.length && to.runs(pod);
+    return isOver && isAmong(pod, app.before) ? own.slice(0, 1) : [];
   });
   return [...groupBy(restarts, becauseOf)].map(([because, same]) => {
     // The time since a repair would be taken for the time since the containers stopped.
@@ -274,9 +270,7 @@ function restartsOf(phase: Phase, app: App): Clause[] {
 function progressOf(phase: Phase, app: App, made: readonly Write<Pod>[]): Clause[] {
   const apps = [app.name];
   const clauses: Clause[] = [];
-  const placed = app.writes.filter(
-    ({ before, object }) => before && !nodeOf(before) && nodeOf(object) && isAmong(object, app.before),
-  );
+  const placed = app.writes.filter(({ change, object }) => change === 'pod-placed' && isAmong(object, app.before));
   if (placed.length > 0) {
     const fact = { say: 'pods-placed', count: placed.length, apps, node: commonOf(nodesOf(app, placed)) } as const;
     clauses.push(clauseOf(fact, 'decisive', placed, [app.key]));

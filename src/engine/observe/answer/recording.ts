@@ -1,46 +1,22 @@
 /** Advances a copy of a cluster, and records what happens in it. */
-import type { Event, Node, Pod, Status } from '../../../model/api/generated/types.ts';
+import type { Event, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isStartedByHand, type KubernetesObject } from '../../../model/api/object.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
-import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
-import type { RequestCause, Speaker } from '../../../words/facts.ts';
-import type { EtcdEvent } from '../../components/etcd/messages.ts';
+import type { RequestCause } from '../../../words/facts.ts';
 import { endUsers } from '../../inputs/users/begin.ts';
-import { componentOf, hostOf, type Message } from '../../kernel/types.ts';
-import { networkOf } from '../../packets/machine-network.ts';
+import { componentOf, type Message } from '../../kernel/types.ts';
+import type { Happening, Occurrence, What, Write } from '../happenings/happening.ts';
+import { Witness } from '../happenings/witness.ts';
 import { health } from '../health.ts';
-import { classifyWrite } from '../narrate/index.ts';
-import { speakerAt } from '../narrate/speakers.ts';
-import { splitPath } from '../path.ts';
+import { stores } from '../narrate/index.ts';
 import { Failures } from './failures.ts';
 import { type Copy, Look, NOISE } from './look.ts';
 
-/** Something that a message has brought about. */
-export interface Occurrence {
-  readonly at: number;
-  readonly message: number;
-  /** How many messages had been delivered when it was seen. */
-  readonly delivered: number;
-}
-
-/** `before` is absent for a creation, and `after` for a removal. `object` is the newer of those that there are. */
-export interface Write<T extends KubernetesObject = KubernetesObject> extends Occurrence {
-  readonly key: string;
-  readonly who: Speaker;
-  readonly isByUser: boolean;
-  readonly object: T;
-  readonly before: T | undefined;
-  readonly after: T | undefined;
-}
-
-export interface Restart extends Occurrence {
-  readonly podUid: string;
-  readonly isOutOfMemory: boolean;
-  readonly isChanged: boolean;
-  readonly isAfterBoot: boolean;
-}
+/** A happening other than a write, with the id of its message. */
+export type Noted = Omit<Happening, 'message'> & Occurrence;
 
 /** The users' requests up to a moment, counted from the beginning of the recording. */
 export interface RequestCount {
@@ -64,13 +40,14 @@ const MOST_MESSAGES = 300_000;
 const MOST_REQUESTS = 15_000;
 /** These act on a timer, however quiet the cluster is. */
 const TIMED_KINDS = ['HorizontalPodAutoscaler', 'CronJob'];
+const STARTS: ReadonlySet<What> = new Set(['process-started', 'container-started', 'container-restarted']);
 
 /** Sees the same run as a recording, from the last step on. */
 export interface Onlooker {
-  /** From here on it may read the copy. */
-  begin(copy: Copy): void;
+  /** From here on it may read the copy. It needs the witness only after it has taken over. */
+  begin(copy: Copy, witness: Witness): void;
   /** Says whether it has seen enough. */
-  see(message: Message): boolean;
+  see(message: Message, happenings: readonly Happening[]): boolean;
   /** Whether it still waits to see how the users fare. */
   watchesUsers(): boolean;
   /** The recording has no more use for that copy, so the onlooker has to advance it. */
@@ -86,10 +63,7 @@ export class Recording {
   /** When a step was taken, or a fault began or ended on its own. */
   readonly stepTimes: number[] = [];
   readonly writes: Write[] = [];
-  readonly restarts: Restart[] = [];
-  readonly startedProcesses: (Occurrence & { readonly address: string })[] = [];
-  readonly writtenVolumes: (Occurrence & { readonly path: string })[] = [];
-  readonly refusedEvictions: (Occurrence & { readonly pod: string; readonly budget: string })[] = [];
+  readonly noted: Noted[] = [];
   /** The UIDs of the pods in which the kubelet has killed a container for a failed probe. */
   readonly killedByProbe = new Set<string>();
   /** The UIDs of the pods for which the kubelet has found an image on the node, and of those for which it has pulled one. */
@@ -104,7 +78,7 @@ export class Recording {
   usersStoppedAt: number | undefined;
   /** The newest version of every object that there has been, by UID. */
   private readonly known = new Map<string, KubernetesObject>();
-  private readonly heard = new Set<string>();
+  private witness: Witness;
   private readonly onAskedToWrite: (() => void) | undefined;
   private firstRevision: number;
   private readonly mostDelivered: number;
@@ -122,6 +96,7 @@ export class Recording {
   constructor(copy: Copy, start: Look, onAskedToWrite?: () => void) {
     this.onAskedToWrite = onAskedToWrite;
     this.copy = copy;
+    this.witness = new Witness(copy);
     this.looks = [start];
     this.failures = new Failures(start, (object) => this.workloadOf(object), this.writes);
     this.newsAt = copy.now;
@@ -156,7 +131,9 @@ export class Recording {
   }
 
   admit(onlooker: Onlooker): void {
-    onlooker.begin(this.copy);
+    // A story has to be the same as one that begins here by itself.
+    this.witness = new Witness(this.copy, this.witness);
+    onlooker.begin(this.copy, this.witness);
     this.onlooker = onlooker;
   }
 
@@ -165,6 +142,7 @@ export class Recording {
     const { onlooker } = this;
     if (onlooker === undefined) return;
     this.copy = this.copy.fork();
+    this.witness = new Witness(this.copy, this.witness);
     this.onlooker = undefined;
     onlooker.takeOver();
   }
@@ -295,7 +273,6 @@ export class Recording {
       hasArrived = copy.advanceTo(target, (message) => {
         this.seeNewData(message);
         this.see(message);
-        if (this.onlooker?.see(message)) this.onlooker = undefined;
         return --left <= 0 || isDone?.() === true;
       });
       yield;
@@ -325,54 +302,38 @@ export class Recording {
     this.copy.stopAsking();
   }
 
-  private see({ id: message, body, from, to, sentAt, dueAt: at, cause }: Message): void {
-    const { delivered } = this.copy.kernel;
-    switch (body.type) {
-      case 'watchResponse':
-        for (const event of body.events) this.seeWrite(event, sentAt, to);
-        break;
-      case 'start':
-        this.startedProcesses.push({ at, message, delivered, address: to });
-        this.newsAt = at;
-        break;
-      case 'startContainer':
-        this.seeContainer(body.containerId, hostOf(to), { at, message, delivered });
-        break;
-      case 'writeVolume':
-        this.writtenVolumes.push({ at, message, delivered, path: body.hostPath });
-        break;
-      case 'apiRequest':
-        this.hasAskedToWrite ||= componentOf(from) === 'kubectl' && body.method !== 'GET' && isStoring(body);
-        if (this.hasAskedToWrite) this.onAskedToWrite?.();
-        break;
-      case 'apiResponse':
-        if (body.status === 429) this.seeRefusal(body.body as Status, cause, { at, message, delivered });
-        break;
+  private see(message: Message): void {
+    const { body, from } = message;
+    const happenings = this.witness.see(message);
+    for (const happening of happenings) {
+      if (happening.write) this.noteWrite(happening.write);
+      else this.note(happening);
     }
+    if (body.type === 'apiRequest' && componentOf(from) === 'kubectl' && stores(body)) {
+      this.hasAskedToWrite = true;
+      this.onAskedToWrite?.();
+    }
+    if (this.onlooker?.see(message, happenings)) this.onlooker = undefined;
   }
 
-  private seeWrite(event: EtcdEvent, at: number, server: string): void {
-    const { key, value: object, modRevision } = event.kv;
-    if (event.periodic || object?.kind === undefined || modRevision <= this.firstRevision) return;
+  private note(happening: Happening): void {
+    const { what, at, message } = happening;
+    if (STARTS.has(what)) this.newsAt = at;
+    if (STARTS.has(what) || what === 'volume-written' || what === 'eviction-refused')
+      this.noted.push({ ...happening, message: message.id, delivered: this.copy.kernel.delivered });
+  }
+
+  private noteWrite(write: Write): void {
+    const { object, revision } = write;
+    if (revision <= this.firstRevision) return;
     if (object.kind === 'Event') this.seeEvent(object as Event);
-    // Each of several API servers hears of every write.
-    if (NOISE.has(object.kind) || this.heard.has(`${modRevision} ${key}`)) return;
-    this.heard.add(`${modRevision} ${key}`);
-    const { by = server, actor } = classifyWrite(event, this.copy.kernel, server) ?? {};
-    this.writes.push({
-      at,
-      message: event.cause,
-      delivered: this.copy.kernel.delivered,
-      key: keyIn(object),
-      who: (componentOf(by).endsWith('controller-manager') && actor) || speakerAt(by),
-      isByUser: componentOf(by) === 'kubectl',
-      object,
-      before: event.prev?.value,
-      after: event.type === 'put' ? object : undefined,
-    });
+    if (NOISE.has(object.kind)) return;
+    // Findings and looks know an object by its kind alone, without its group.
+    const key = keyIn(object);
+    this.writes.push(key === write.key ? write : { ...write, key });
     this.known.set(object.metadata.uid ?? '', object);
     this.newsAt = this.copy.now;
-    if (!isSystemKey(keyIn(object))) this.appNewsAt = this.copy.now;
+    if (!isSystemKey(key)) this.appNewsAt = this.copy.now;
   }
 
   /** A new etcd counts its revisions anew. */
@@ -388,39 +349,7 @@ export class Recording {
     if (reason === 'Pulled' && /already present/.test(message)) this.images.found.add(involvedObject.uid ?? '');
     if (reason === 'Killing' && / probe/.test(message)) this.killedByProbe.add(involvedObject.uid ?? '');
   }
-
-  private seeContainer(id: string, node: string, occurrence: Occurrence): void {
-    const { runtime } = networkOf(this.copy.kernel, node);
-    const container = runtime?.containers.get(id);
-    this.newsAt = occurrence.at;
-    if (runtime === undefined || container === undefined || container.config.attempt === 0) return;
-    const { podUid, config, podSandboxId } = container;
-    const previous = [...runtime.containers.values()].find(
-      (one) => one.podUid === podUid && one.config.name === config.name && one.config.attempt === config.attempt - 1,
-    );
-    this.restarts.push({
-      ...occurrence,
-      podUid,
-      isOutOfMemory: previous?.reason === 'OOMKilled',
-      isChanged: previous !== undefined && previous.config.hash !== config.hash,
-      isAfterBoot: previous !== undefined && previous.podSandboxId !== podSandboxId,
-    });
-  }
-
-  private seeRefusal(status: Status | undefined, cause: number, occurrence: Occurrence): void {
-    const { message = '' } = status?.details?.causes?.find(({ reason }) => reason === 'DisruptionBudget') ?? {};
-    const [, budget] = /disruption budget (\S+)/.exec(message) ?? [];
-    if (budget === undefined) return;
-    let request = this.copy.kernel.message(cause);
-    while (request !== undefined && request.body.type !== 'apiRequest')
-      request = this.copy.kernel.message(request.cause);
-    const path = request?.body.type === 'apiRequest' ? splitPath(request.body.path) : undefined;
-    if (path?.name) this.refusedEvictions.push({ ...occurrence, budget, pod: keyOf('Pod', path.namespace, path.name) });
-  }
 }
 
 const isLasting = (cause: RequestCause | undefined): boolean =>
   (cause?.is === 'no-name' || cause?.is === 'no-endpoints') && !cause.isMostly;
-
-const isStoring = ({ path, query }: { readonly path: string; readonly query?: object }): boolean =>
-  !/(\/(exec|attach|portforward|proxy|token)|reviews)$/.test(path) && !(query && 'dryRun' in query);

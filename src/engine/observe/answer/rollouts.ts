@@ -14,9 +14,9 @@ import { keyOf } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFacts } from '../../../words/facts.ts';
+import type { Write } from '../happenings/happening.ts';
 import { hasRunOn, uidOf } from './look.ts';
-import { type App, clauseOf, commonOf, isAmong, isLive, type Phase, revisionOf } from './phase.ts';
-import type { Write } from './recording.ts';
+import { type App, becomesReady, clauseOf, commonOf, isAmong, isLive, type Phase, revisionOf } from './phase.ts';
 import { delayOfRollout } from './waits.ts';
 
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
@@ -57,7 +57,7 @@ export function rolloutOf(
   // Source: pkg/controller/deployment/util, which notes the earlier revisions of a ReplicaSet that is used again.
   const isReused = phase.recording.objectWith(owner)?.metadata.annotations?.[REVISION_HISTORY] !== undefined;
   const isResumed = revisions.has(revision) && !isReused;
-  const ready = app.writes.findLast(({ before, after }) => after && isReady(after) && !(before && isReady(before)));
+  const ready = app.writes.findLast(becomesReady);
   const fact: AnswerFacts['rollout-done'] = {
     count: made.length,
     apps,
@@ -104,9 +104,11 @@ export function clausesOfWorkload(phase: Phase, app: App): Clause[] {
 }
 
 function deadlineOf(phase: Phase, app: App, writes: readonly Write[]): Clause[] {
-  const isLate = (one: Deployment | undefined): boolean =>
-    one?.kind === 'Deployment' && conditionOf(one, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
-  const write = (writes as Write<Deployment>[]).find(({ before, after }) => isLate(after) && !isLate(before));
+  const write = writes.find(
+    ({ change, object }) =>
+      change === 'rollout-stuck' &&
+      conditionOf(object as Deployment, 'Progressing')?.reason === 'ProgressDeadlineExceeded',
+  );
   if (write === undefined) return [];
   return [
     clauseOf({ say: 'deadline-exceeded', app: app.name, afterMs: phase.delayOf(write) }, 'minor', [write], [app.key]),

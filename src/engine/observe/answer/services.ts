@@ -5,9 +5,9 @@ import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { nameOf } from '../diagnosis/cause.ts';
 import { type Endpoint, readyIn } from '../diagnosis/examination.ts';
+import type { Write } from '../happenings/happening.ts';
 import type { Look } from './look.ts';
 import { clauseOf, isLive, type Phase } from './phase.ts';
-import type { Write } from './recording.ts';
 
 const DNS = keyOf('Service', 'kube-system', 'kube-dns');
 /** The rules follow a change of the endpoints well within this time. */

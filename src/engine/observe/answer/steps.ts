@@ -3,12 +3,14 @@ import type { Act, Outcome } from '../../../model/protocol/act.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import type { Position } from '../../inputs/event-loop.ts';
+import { budgetIn } from '../happenings/evictions.ts';
+import type { Write } from '../happenings/happening.ts';
 import { ranLinesIn } from '../ran-lines.ts';
 import { truthOf } from './conditions.ts';
 import type { Look } from './look.ts';
 import { startsDeletion } from './objects.ts';
 import { clauseOf, Phase } from './phase.ts';
-import type { Onlooker, Recording, Write } from './recording.ts';
+import type { Onlooker, Recording } from './recording.ts';
 
 /** A command line, an act, or an act of a run with its place there. */
 export type Step = string | Act | (Position & { readonly input: Act });
@@ -199,20 +201,21 @@ export function clausesOfSteps(whole: Phase, taken: readonly Taken[]): Clause[] 
 
 /** The pods that a budget has kept from being evicted, and that are still there at that moment. */
 function blockedDrainOf(recording: Recording, look: Look, taken: readonly Taken[]): Clause[] {
-  const held = recording.refusedEvictions.filter(({ pod: key, delivered }) => {
+  const held = recording.noted.filter(({ what, key = '', delivered }) => {
+    if (what !== 'eviction-refused') return false;
     const isEnd = (write: Write): boolean =>
       write.key === key && write.delivered > delivered && write.delivered <= look.delivered && startsDeletion(write);
     return delivered <= look.delivered && look.objects.has(key) && !recording.writes.some(isEnd);
   });
   const [refusal] = held;
   if (refusal === undefined) return [];
-  const pods = [...new Set(held.map(({ pod }) => pod))];
+  const pods = [...new Set(held.map(({ key = '' }) => key))];
   const hangs = taken.some(
     (one) =>
       one.at <= refusal.at &&
       refusal.at <= one.endedAt &&
       (one.hangs || (one.isCommand && /drain|evict/.test(one.error ?? ''))),
   );
-  const fact = { say: 'eviction-refused', budget: refusal.budget, count: pods.length, hangs } as const;
+  const fact = { say: 'eviction-refused', budget: budgetIn(refusal).budget, count: pods.length, hangs } as const;
   return truthOf(clauseOf(fact, 'decisive', [refusal], pods), new Phase(recording, recording.start, look));
 }

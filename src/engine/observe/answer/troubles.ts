@@ -12,10 +12,20 @@ import type { Clause } from '../../../model/protocol/answer.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import type { AnswerFact, AnswerFacts, Obstacle, Weight } from '../../../words/facts.ts';
 import { timeOf } from '../../api/time.ts';
+import type { Write } from '../happenings/happening.ts';
 import { hasRunOn, type Look, uidOf } from './look.ts';
-import { type App, clauseOf, commonOf, isAmong, isLive, nodeOf, type Phase, revisionOf } from './phase.ts';
+import {
+  type App,
+  becomesReady,
+  clauseOf,
+  commonOf,
+  isAmong,
+  isLive,
+  nodeOf,
+  type Phase,
+  revisionOf,
+} from './phase.ts';
 import { LOOPING_RESTARTS } from './pods.ts';
-import type { Write } from './recording.ts';
 import { endpointsOf } from './services.ts';
 import { heldRolloutOf } from './waits.ts';
 
@@ -104,7 +114,7 @@ function troubleOf(phase: Phase, app: App, pod: Pod): Trouble[] {
     const weight = isDaemon || !phase.isLast ? 'context' : 'decisive';
     return [{ fact: { say: 'pods-stranded', because }, weight, shows: isUnready }, ...runsOn];
   }
-  const restarts = phase.within(phase.recording.restarts).filter(({ podUid }) => podUid === uidOf(pod));
+  const restarts = phase.restartsOf(pod);
   const isLooping = restarts.length >= LOOPING_RESTARTS * pod.spec.containers.length;
   const backsOff = (one: Pod): boolean => podState(one).text.endsWith('CrashLoopBackOff');
   const isStillFailing = !isReady(pod) || to.at - (restarts.at(-1)?.at ?? 0) < 4 * LASTING_MS;
@@ -174,8 +184,7 @@ function obstacleOf({ findings }: Look, { key }: App): Obstacle | undefined {
 function isUnknownToKubelet(phase: Phase, pod: Pod): boolean {
   const { from, to, recording } = phase;
   if (!phase.isLast || !to.powered.has(nodeOf(pod)) || !to.hasStopped('writes')) return false;
-  const isRestarted = phase.within(recording.restarts).some(({ podUid }) => podUid === uidOf(pod));
-  return !isRestarted && recording.start.runs(pod) && from.same(pod) !== undefined;
+  return phase.restartsOf(pod).length === 0 && recording.start.runs(pod) && from.same(pod) !== undefined;
 }
 
 /** Whether the Services that lead to an unready pod only while it is ready have really let it go. */
@@ -263,7 +272,7 @@ function shortageOf(phase: Phase, app: App): Clause[] {
     ...(without ? { without } : { obstacle: obstacleOf(to, app) }),
     ...(has < wanted && !without && waitsInOrder(app) && { isInOrder: true as const }),
   } as const;
-  const ready = app.writes.findLast(({ before, after }) => after && isReady(after) && !(before && isReady(before)));
+  const ready = app.writes.findLast(becomesReady);
   return [clauseOf(fact, 'decisive', ready && !without ? [since, ready] : [since], [app.key])];
 }
 

@@ -5,9 +5,10 @@ import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFacts } from '../../../words/facts.ts';
 import { tolerationMs } from '../../components/controllers/taint-eviction/tolerations.ts';
+import { evictingTaintsOf, toleratedMs } from '../happenings/evictions.ts';
+import type { Write } from '../happenings/happening.ts';
 import { uidOf } from './look.ts';
 import { type App, clauseOf, disruptionOf, isLive, nodeOf, type Phase, revisionOf } from './phase.ts';
-import type { Write } from './recording.ts';
 
 /** Nodes that are heard again before the node controller has given up on them. */
 export function briefAbsencesOf(phase: Phase): Clause[] {
@@ -18,7 +19,7 @@ export function briefAbsencesOf(phase: Phase): Clause[] {
   return from.list<Node>('Node').flatMap((node): Clause | [] => {
     const { name } = node.metadata;
     if (!isReady(node) || from.heard.has(name) || !to.heard.has(name) || wasMissed(node)) return [];
-    const start = phase.within(recording.startedProcesses).findLast(({ address }) => address === `kubelet@${name}`);
+    const start = phase.noted('process-started').findLast(({ by }) => by === `kubelet@${name}`);
     const at = (start ?? phase.step).at;
     return clauseOf({ say: 'absence-unnoticed', node: name }, 'decisive', [{ at }], [keyIn(node)]);
   });
@@ -29,16 +30,14 @@ export function evictionReasonOf(phase: Phase, { object: pod, delivered }: Write
   const key = keyOf('Node', '', nodeOf(pod));
   const write = phase.writes.findLast((one) => one.key === key && one.delivered <= delivered);
   const node = (write?.object ?? phase.from.objects.get(key)) as Node | undefined;
-  const taints = (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
-  const taint = taints.find((one) => tolerationMs(pod, [one]) === 0);
+  const taint = evictingTaintsOf(node).find((one) => tolerationMs(pod, [one]) === 0);
   if (taint !== undefined) return { taint: taint.key };
-  return Number.isFinite(tolerationMs(pod, taints)) ? 'toleration' : undefined;
+  return Number.isFinite(toleratedMs(pod, node)) ? 'toleration' : undefined;
 }
 
 /** The shortest time for which these pods may stay on the node. It is undefined if they may stay for ever. */
 export function toleratedOn(node: Node, pods: readonly Pod[]): number | undefined {
-  const taints = (node.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
-  const shortest = Math.min(...pods.map((pod) => tolerationMs(pod, taints)));
+  const shortest = Math.min(...pods.map((pod) => toleratedMs(pod, node)));
   return Number.isFinite(shortest) ? shortest : undefined;
 }
 

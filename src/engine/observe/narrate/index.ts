@@ -70,7 +70,7 @@ export function classifyWrite(event: EtcdEvent, past: Past, server: Address = 'a
   const stored =
     isByUser &&
     ({ what: 'desired-state-stored', detail: path.endsWith('/eviction') ? 'eviction' : meaning.detail } as const);
-  return { ...meaning, by, actor: actorOf(user), key: keyOf(value), object, before, ...stored };
+  return { ...meaning, change: meaning.what, by, actor: actorOf(user), key: keyOf(value), object, before, ...stored };
 }
 
 /** From etcd's transaction (or an answer) back to the API request that it serves, as its client sent it. */
@@ -97,7 +97,7 @@ function asked(message: Message, body: ApiRequest, past: Past): Observation[] {
 const UNSTORED: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward', 'proxy', 'token']);
 
 /** Streams, tokens, reviews and dry runs leave nothing in etcd. */
-function stores({ method, path, query }: ApiRequest): boolean {
+export function stores({ method, path, query }: ApiRequest): boolean {
   const { resource = '', subresource = '' } = splitPath(path) ?? {};
   return method !== 'GET' && !query?.dryRun && !UNSTORED.has(subresource) && !resource.endsWith('reviews');
 }

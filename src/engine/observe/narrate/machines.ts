@@ -27,6 +27,8 @@ export function onMachine(message: Message, past: Past): Partial<Observation>[] 
       ];
     case 'startContainer':
       return [{ what: 'container-started', detail: body.containerId }];
+    case 'writeVolume':
+      return [{ what: 'volume-written', detail: body.hostPath }];
     case 'stopContainer':
       return [{ caption: { say: 'container-stopped', who: from, seconds: body.timeoutSeconds } }];
     case 'iptablesRestore':

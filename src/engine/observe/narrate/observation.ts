@@ -13,6 +13,8 @@ export interface Past {
 export interface Observation {
   /** What it is to a story; absent when stories leave it out. */
   readonly what?: What;
+  /** Of a write: what it is to the object. For a person's write, `what` says only that it was stored. */
+  readonly change?: What;
   /** Its caption; absent when it is not worth one. */
   readonly caption?: Fact;
   /** Who did it. */
@@ -61,6 +63,7 @@ export type What =
   | 'container-ended'
   | 'probe-fails'
   | 'container-waits'
+  | 'volume-written'
   // What makes pods.
   | 'set-made'
   | 'set-scaled'

@@ -1,7 +1,7 @@
 /** Who is credited with a step. */
 import type { Beat } from '../../../model/protocol/story.ts';
 import { componentOf } from '../../kernel/types.ts';
-import { type Happening, REFUSALS, type What } from './happening.ts';
+import { type Happening, REFUSALS, type What } from '../happenings/happening.ts';
 import { distinct } from './lists.ts';
 
 /** What follows from the deed that a step tells, the most remote first. It is the deed only in a step that has nothing else. */

@@ -1,7 +1,7 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import type { Happening, What } from '../happenings/happening.ts';
 import { areReady } from './apps.ts';
-import type { Happening, What } from './happening.ts';
 import { appsOf } from './lists.ts';
 import { type App, isSystem, isWorkload, type StoryContext } from './scene.ts';
 

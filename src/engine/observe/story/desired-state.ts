@@ -3,8 +3,8 @@ import type { DaemonSet, Deployment, Node, Pod } from '../../../model/api/genera
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { deepEqual } from '../../api/share.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { imagesOf } from '../narrate/statuses.ts';
-import type { Happening } from './happening.ts';
 import { appOf, appsOf, distinct, nameIn } from './lists.ts';
 import { isRollback } from './replicas.ts';
 import type { StoryContext } from './scene.ts';

@@ -1,20 +1,11 @@
 import type { Effect, HeldBack, HeldRule } from '../../../model/protocol/held-back.ts';
-import type { EtcdEvent, KeyValue } from '../../components/etcd/messages.ts';
 import type { MachineState } from '../../components/machine/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { endpointsIn, restoreRules } from '../../os/network/packet-filter.ts';
 import { sharersOf } from '../../packets/shared-rules.ts';
-import { briefObjectOf, keyOf } from '../frames.ts';
-import type { Happening } from './happening.ts';
-
-interface Write {
-  readonly key: string;
-  readonly revision: number;
-  /** When etcd committed it. */
-  readonly at: number;
-  readonly before: KeyValue | undefined;
-}
+import { briefObjectOf } from '../frames.ts';
+import type { Happening, Write } from '../happenings/happening.ts';
 
 /** A kubelet reports that it is creating a pod's containers at most so long before it asks the runtime for them. */
 const PREPARES_MS = 400;
@@ -27,7 +18,6 @@ export class Effects {
   private readonly kernel: Kernel;
   /** In the order of their revisions. */
   private writes: Write[] = [];
-  private readonly byHappening = new Map<string, Write>();
   /** What happened on nodes. Most of it is never held back, so it is worked out on demand. */
   private readonly onNodes = new WeakMap<Happening, () => Effect>();
   /** By key: the newest revision that a step has told, and the newest that has had its turn, told or not. */
@@ -50,15 +40,10 @@ export class Effects {
   /** etcd has other data, and counts its revisions anew. */
   forgetWrites(): void {
     this.writes = [];
-    for (const map of [this.byHappening, this.told, this.passed]) map.clear();
+    for (const map of [this.told, this.passed]) map.clear();
   }
 
-  /** Each API server hears of a write, so it may come more than once. */
-  recordWrite({ kv, prev, periodic }: EtcdEvent, at: number): void {
-    if (periodic || kv.value?.kind === undefined || kv.value.metadata?.name === undefined) return;
-    const write = { key: keyOf(kv.value), revision: kv.modRevision, at, before: prev ?? undefined };
-    if (this.byHappening.has(idOf(write))) return;
-    this.byHappening.set(idOf(write), write);
+  record(write: Write): void {
     this.writes.push(write);
   }
 
@@ -92,12 +77,12 @@ export class Effects {
   /** When a picture of the cluster would first have it. */
   timeOf(happening: Happening): number {
     // A new leader of etcd announces itself the moment that it has won.
-    return this.writeOf(happening)?.at ?? (happening.what === 'etcd-led' ? happening.message.sentAt : happening.at);
+    return happening.write?.at ?? (happening.what === 'etcd-led' ? happening.message.sentAt : happening.at);
   }
 
   /** These have had their turn in the story. A step that tells of a write shows all earlier ones to the same object too. */
   pass(happenings: readonly Happening[], areTold: boolean): void {
-    for (const { key, revision } of happenings.flatMap((one) => this.writeOf(one) ?? []))
+    for (const { key, revision } of writesOf(happenings))
       for (const newest of areTold ? [this.passed, this.told] : [this.passed])
         newest.set(key, Math.max(revision, newest.get(key) ?? 0));
   }
@@ -114,12 +99,10 @@ export class Effects {
    * Event, because it may follow from them. `own` counts as told.
    */
   hiddenBefore(later: readonly Happening[], own: readonly Happening[] = []): HiddenWrites {
-    const ownWrites = new Map(
-      own.flatMap((one) => this.writeOf(one) ?? []).map(({ key, revision }) => [key, revision]),
-    );
+    const ownWrites = new Map(writesOf(own).map(({ key, revision }) => [key, revision]));
     const isAfter = (newest: ReadonlyMap<string, number>, { key, revision }: Write): boolean =>
       revision > Math.max(newest.get(key) ?? 0, ownWrites.get(key) ?? 0);
-    const awaited = new Set(later.flatMap((one) => this.writeOf(one) ?? []).filter((one) => isAfter(this.told, one)));
+    const awaited = new Set(writesOf(later).filter((one) => isAfter(this.told, one)));
     const calls = later.filter((one) => this.onNodes.has(one));
     const since = [...awaited, ...calls].reduce((first, { at }) => Math.min(first, at), Number.POSITIVE_INFINITY);
     const podsSince = Math.min(since, this.preparedSince(calls));
@@ -147,10 +130,10 @@ export class Effects {
   /** What a picture leaves out before that time, as long as these have not been told. */
   heldBack(later: readonly Happening[], until: number): HeldBack[] {
     const writes = [...this.hiddenBefore(later).values()].map(
-      ({ key, at, before }): HeldBack => ({
+      ({ key, at, replaced }): HeldBack => ({
         of: 'write',
         key,
-        shown: before === undefined ? null : briefObjectOf(before),
+        shown: replaced === undefined ? null : briefObjectOf(replaced),
         from: at,
         until,
       }),
@@ -165,13 +148,6 @@ export class Effects {
       });
     return [...writes.filter(({ from }) => from < until), ...calls];
   }
-
-  private writeOf({ revision, object, before }: Happening): Write | undefined {
-    const written = object ?? before;
-    return revision === undefined || !written
-      ? undefined
-      : this.byHappening.get(idOf({ key: keyOf(written), revision }));
-  }
 }
 
-const idOf = ({ key, revision }: Pick<Write, 'key' | 'revision'>): string => `${revision} ${key}`;
+const writesOf = (happenings: readonly Happening[]): Write[] => happenings.flatMap(({ write }) => write ?? []);

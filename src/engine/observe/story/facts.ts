@@ -6,14 +6,14 @@ import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { podState, statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { BeatFact, NodeShare, Whose } from '../../../words/beat-facts.ts';
-import { tolerationMs } from '../../components/controllers/taint-eviction/tolerations.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
 import { componentOf, hasType } from '../../kernel/types.ts';
+import { toleratedMs } from '../happenings/evictions.ts';
+import type { Happening, What } from '../happenings/happening.ts';
 import { areReady, readinessOf } from './apps.ts';
 import { closedOrOpened, copiesOf, isPod, kept, relabelled, workloadsApplied } from './desired-state.ts';
 import type { Group } from './group.ts';
-import type { Happening, What } from './happening.ts';
 import { appOf, appsOf, distinct, nameIn } from './lists.ts';
 import { obstacleOfPod } from './obstacle.ts';
 import { isNewest, overruledReplicas, podsMade, replicaSetsOf, setOf } from './replicas.ts';
@@ -302,11 +302,9 @@ function whose(list: readonly Happening[], scene: StoryContext): Whose {
 
 /** For how long these evicted pods have tolerated their nodes' taints, if they all did, and for the same time. */
 function tolerationOf(evicted: readonly Happening[], scene: StoryContext): { seconds?: number } {
-  const [ms = 0, other] = distinct(evicted, (one) => {
-    const { taints = [] } = (scene.find(`Node//${nodeOf(one)}`) as Node | undefined)?.spec ?? {};
-    const evicting = taints.filter(({ effect }) => effect === 'NoExecute');
-    return tolerationMs(one.object as Pod, evicting);
-  });
+  const [ms = 0, other] = distinct(evicted, (one) =>
+    toleratedMs(one.object as Pod, scene.find(`Node//${nodeOf(one)}`) as Node | undefined),
+  );
   return other === undefined && ms > 0 && Number.isFinite(ms) ? { seconds: ms / 1000 } : {};
 }
 

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import type { StoryContext } from './scene.ts';
 
 /** The images that a pod cannot get, each with the pod's node. */

@@ -1,4 +1,4 @@
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 
 /** How long the consequences of a group still belong to it. kube-proxy writes rules once a second. */
 export const FOLLOWS_MS = 1_100;

@@ -2,9 +2,9 @@ import type { MessageView } from '../../../model/cluster.ts';
 import type { Hop } from '../../../model/protocol/story.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { componentOf, hasType, type Message } from '../../kernel/types.ts';
+import type { Happening, What } from '../happenings/happening.ts';
 import { viewMessage } from '../labels.ts';
 import { BALANCER } from '../narrate/speakers.ts';
-import type { Happening, What } from './happening.ts';
 
 /** Messages that are shown together, each on its own wire. `count` includes those that share a wire. */
 interface Wave {

@@ -1,4 +1,4 @@
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import type { App, StoryContext } from './scene.ts';
 
 export function distinct<T, V>(list: readonly T[], read: (item: T) => V | undefined): V[] {

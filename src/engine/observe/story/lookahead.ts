@@ -3,12 +3,12 @@ import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
+import type { Happening } from '../happenings/happening.ts';
+import { Witness } from '../happenings/witness.ts';
 import { hasLooseEnds, unfinishedIn } from './apps.ts';
-import { Causes } from './causes.ts';
 import { retriesOldPull } from './failed-pulls.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
-import type { Happening } from './happening.ts';
 import { answeredTopic, mainTopic } from './main-steps.ts';
 import { MountedFiles } from './mounted-files.ts';
 import { Outline } from './outline.ts';
@@ -19,7 +19,6 @@ import { type Store, StoryContext } from './scene.ts';
 import { Teller } from './teller.ts';
 import { THREADS } from './threads/index.ts';
 import { gapMsOf, isAftermath, type Topic } from './topic.ts';
-import { Witness } from './witness.ts';
 
 /** While something is broken, what nobody is told of is found within so long: a node's silence, a lost connection. */
 const SILENCE_MS = 75_000;
@@ -58,7 +57,6 @@ export class Lookahead {
   private readonly cluster: StoryCopy;
   private readonly telling: Telling;
   private readonly witness: Witness;
-  private readonly causes: Causes;
   private readonly grouper = new Grouper<Topic>();
   private readonly scene: StoryContext;
   private readonly periodicWork: PeriodicWork;
@@ -89,16 +87,20 @@ export class Lookahead {
    * Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. A story that
    * `leadsToAnswer` also has the late consequences that an answer names, which a lesson's author may want to keep for later.
    */
-  constructor(copy: StoryCopy, telling: Telling, limit = Number.POSITIVE_INFINITY, leadsToAnswer = false) {
+  constructor(
+    copy: StoryCopy,
+    telling: Telling,
+    limit = Number.POSITIVE_INFINITY,
+    leadsToAnswer = false,
+    witness = new Witness(copy),
+  ) {
     this.leadsToAnswer = leadsToAnswer;
     this.cluster = copy;
     this.telling = telling;
     this.limit = limit;
     this.newsAt = copy.now;
-    const revision = copy.store()?.revision ?? 0;
-    this.witness = new Witness(copy.kernel, revision);
-    this.causes = new Causes(copy.kernel);
-    this.scene = new StoryContext(copy, copy.kernel, revision);
+    this.witness = witness;
+    this.scene = new StoryContext(copy, copy.kernel);
     const unfinished = unfinishedIn(this.scene);
     const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
     this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
@@ -146,12 +148,13 @@ export class Lookahead {
   }
 
   /** For whoever advances the copy in place of `goOn`. Says whether the story ends with this message. */
-  see(message: Message): boolean {
-    this.scene.record(message);
-    for (const act of this.witness.acts()) this.take(act);
-    for (const happening of this.witness.of(message)) this.take(this.causes.trace(happening));
-    const update = this.mountedFiles?.updateIn(message);
-    if (update !== undefined) this.take(update);
+  see(message: Message, happenings = this.witness.see(message)): boolean {
+    if (message.body.type === 'machineNews' && message.body.isNewData) this.scene.readStore();
+    for (const happening of happenings) {
+      if (happening.write) this.scene.record(happening.write);
+      const news = happening.isRoutine ? this.mountedFiles?.updateIn(happening) : happening;
+      if (news !== undefined) this.take(news);
+    }
     if (this.telling === 'messages' && isFlight(message)) {
       this.teller.tellMessage(message);
       this.hasNews();

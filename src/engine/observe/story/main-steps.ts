@@ -4,8 +4,8 @@ import { controllerOf, type KubernetesObject } from '../../../model/api/object.t
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import { componentOf } from '../../kernel/types.ts';
+import type { Happening, What } from '../happenings/happening.ts';
 import type { Grouper } from './group.ts';
-import type { Happening, What } from './happening.ts';
 import { isScaledBack, revisionOf } from './replicas.ts';
 import { isWorkload, type StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';

@@ -1,7 +1,6 @@
 import type { ConfigMap, Pod, VolumeMount } from '../../../model/api/generated/types.ts';
-import { hostOf, type Message } from '../../kernel/types.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { changedKeysOf, isUpdated, mountsOf, updatesFiles } from '../mounts.ts';
-import type { Happening } from './happening.ts';
 import { keyOf, type StoryContext } from './scene.ts';
 
 /** Kubelets write their pods' volumes all the time. That is news when it brings a person's change to the last pod. */
@@ -28,10 +27,9 @@ export class MountedFiles {
     }
   }
 
-  updateIn(message: Message): Happening | undefined {
-    const { body, from, dueAt: at } = message;
-    if (body.type !== 'writeVolume') return undefined;
-    const found = this.awaited.find(({ pod, mounts }) => updatesFiles(body.hostPath, pod, mounts));
+  updateIn({ what, at, message, by, host, detail = '' }: Happening): Happening | undefined {
+    if (what !== 'volume-written') return undefined;
+    const found = this.awaited.find(({ pod, mounts }) => updatesFiles(detail, pod, mounts));
     if (found === undefined) return undefined;
     this.awaited = this.awaited.filter(({ pod }) => keyOf(pod) !== keyOf(found.pod));
     this.updated++;
@@ -39,6 +37,6 @@ export class MountedFiles {
     const fact = { say: 'files-updated', pods: this.updated } as const;
     this.updated = 0;
     const { key } = this.scene.appOf(keyOf(found.pod));
-    return { what: 'machine-news', at, message, by: from, host: hostOf(from), key, fact };
+    return { what: 'machine-news', at, message, by, host, key, fact };
   }
 }

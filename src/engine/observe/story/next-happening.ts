@@ -1,10 +1,14 @@
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
-import type { Store } from './scene.ts';
-import { Witness } from './witness.ts';
+import { Witness, type Witnessed } from '../happenings/witness.ts';
 
 /** Gives a function that is shown each message from now on, and says whether it brings more than a heartbeat or an Event. */
-export function watchForHappening(cluster: Store & { readonly kernel: Kernel }): (message: Message) => boolean {
-  const witness = new Witness(cluster.kernel, (cluster.store()?.revision ?? 0) + 1);
-  return (message) => [...witness.of(message)].some(({ what }) => what !== 'event');
+export function watchForHappening(cluster: Witnessed): (message: Message) => boolean {
+  const witness = new Witness(cluster);
+  const past = cluster.store()?.revision ?? 0;
+  // What has just been done is not the next thing.
+  witness.acts();
+  return (message) =>
+    witness
+      .see(message)
+      .some(({ what, isRoutine, write }) => !isRoutine && what !== 'event' && write?.revision !== past);
 }

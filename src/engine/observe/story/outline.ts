@@ -1,9 +1,9 @@
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { hostOf } from '../../kernel/types.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { AddOn } from './add-on.ts';
 import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
 import { actionOf, FOLLOWS_MS, type Group } from './group.ts';
-import type { Happening } from './happening.ts';
 import { appsOf, distinct } from './lists.ts';
 import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import type { Thread } from './threads/thread.ts';

@@ -1,5 +1,5 @@
+import type { Happening, What } from '../happenings/happening.ts';
 import type { Grouper } from './group.ts';
-import type { Happening, What } from './happening.ts';
 import { mainTopic } from './main-steps.ts';
 import type { StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';

@@ -2,7 +2,7 @@ import { isHoldingBack } from '../../../model/api/autoscalers.ts';
 import type { CronJob, HorizontalPodAutoscaler } from '../../../model/api/generated/types.ts';
 import { parseSchedule, type Schedule } from '../../../model/api/schedule.ts';
 import { nextTime } from '../../api/cron.ts';
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import type { StoryContext } from './scene.ts';
 
 /** A change of load has been measured and acted on by then. */

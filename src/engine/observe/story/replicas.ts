@@ -2,7 +2,7 @@ import type { DaemonSet, Deployment, Pod } from '../../../model/api/generated/ty
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { appOf, appsOf } from './lists.ts';
 import { type App, keyOf, type StoryContext } from './scene.ts';
 

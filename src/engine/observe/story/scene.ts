@@ -15,6 +15,7 @@ import { type BrokenCall, brokenCalls } from '../../../model/apps/broken-calls.t
 import { groupBy } from '../../../model/lists.ts';
 import { routeFlaws } from '../../../model/network/routes.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { type PodSurroundings, podSurroundings } from '../../../model/pods/why-pod-waits.ts';
@@ -29,14 +30,14 @@ import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { MachineState } from '../../components/machine/state.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
+import { type Address, componentOf, hostOf } from '../../kernel/types.ts';
+import type { Happening, Write } from '../happenings/happening.ts';
 import { listenersOf } from '../listeners.ts';
 import { keyOf } from '../message-types/type.ts';
 import { readyIn } from '../narrate/statuses.ts';
 import { refusedObjects } from '../refused-objects.ts';
 import { RunningCalls } from '../running-calls.ts';
 import { Effects, type HiddenWrites } from './effects.ts';
-import type { Happening } from './happening.ts';
 import { PastObjects } from './past.ts';
 
 /** What a cluster can be asked while a story is made of it. */
@@ -99,9 +100,6 @@ export class StoryContext {
   /** The ReplicaSets and ControllerRevisions that existed when the story began. */
   readonly earlierRevisions: readonly KubernetesObject[];
   private readonly began: number;
-  private firstRevision = 0;
-  /** By revision, from the first of the story. */
-  private committedAt: number[] = [];
   private past: ReadonlyMap<string, PastObjects> = new Map();
   /** The end of the step that is being told: pods and endpoints are counted as they are then. */
   private moment: {
@@ -112,11 +110,11 @@ export class StoryContext {
     surroundings?: PodSurroundings;
   };
 
-  constructor(store: Store, kernel: Kernel, revision: number) {
+  constructor(store: Store, kernel: Kernel) {
     this.moment = { at: kernel.now };
     this.store = store;
     this.effects = new Effects(kernel);
-    this.beginAt(revision);
+    this.readStore();
     this.kernel = kernel;
     this.began = kernel.now;
     this.earlierRevisions = [...store.list('ReplicaSet'), ...store.list('ControllerRevision')];
@@ -137,12 +135,12 @@ export class StoryContext {
     return this.keepsCrashing(by) || [...this.kernel.failing].some(isOfPod);
   }
 
-  private beginAt(revision: number): void {
+  /** At the beginning, and whenever etcd has been given other data. */
+  readStore(): void {
+    const revision = this.store.store()?.revision ?? 0;
     this.past = new Map(
       ['Pod', 'EndpointSlice'].map((kind) => [kind, new PastObjects(this.store.list(kind), revision)]),
     );
-    this.firstRevision = revision + 1;
-    this.committedAt = [];
     this.effects.forgetWrites();
   }
 
@@ -160,17 +158,9 @@ export class StoryContext {
     return app;
   }
 
-  /** Records when etcd commits a revision, which is when the page shows it, and the writes that it then reports. */
-  record({ body, to, dueAt, sentAt }: Message): void {
-    if (body.type === 'machineNews' && body.isNewData) this.beginAt(this.store.store()?.revision ?? 0);
-    const latest = componentOf(to) === 'etcd' ? (this.store.store()?.revision ?? 0) : 0;
-    while (this.firstRevision + this.committedAt.length <= latest) this.committedAt.push(dueAt);
-    if (body.type !== 'watchResponse') return;
-    for (const event of body.events) {
-      const at = this.committedAt[event.kv.modRevision - this.firstRevision] ?? sentAt;
-      this.past.get(event.kv.value?.kind ?? '')?.record(event, at);
-      this.effects.recordWrite(event, at);
-    }
+  record(write: Write): void {
+    this.past.get(splitKey(write.key).kind)?.record(write);
+    this.effects.record(write);
   }
 
   /** From now on counts are those of that moment, as a picture without the `hidden` writes has them. */
@@ -180,7 +170,7 @@ export class StoryContext {
 
   private shown(kind: string): readonly KubernetesObject[] {
     const { at, hidden } = this.moment;
-    return this.past.get(kind)?.at(at, (name) => hidden?.get(`${kind}/${name}`)?.revision) ?? [];
+    return this.past.get(kind)?.at(at, hidden) ?? [];
   }
 
   get pods(): readonly Pod[] {

@@ -2,7 +2,7 @@ import { isReady } from '../../../model/api/conditions.ts';
 import type { Event, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { distinct } from './lists.ts';
 import { type App, keyOf, SERVICE_NAME, type StoryContext } from './scene.ts';
 

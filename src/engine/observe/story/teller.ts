@@ -7,6 +7,7 @@ import type { BeatFact } from '../../../words/beat-facts.ts';
 import { deepEqual } from '../../api/share.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, type Message } from '../../kernel/types.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { viewMessage } from '../labels.ts';
 import { factFor } from '../why.ts';
 import { creditsOf } from './actors.ts';
@@ -14,7 +15,6 @@ import { brokenIn, type Closing, readinessOf, refusedIn, stuckAmong } from './ap
 import { factOf } from './facts.ts';
 import { Flights } from './flights.ts';
 import { actionOf, type Group } from './group.ts';
-import type { Happening } from './happening.ts';
 import { appsOf, distinct } from './lists.ts';
 import type { Outline } from './outline.ts';
 import { rolloutDone } from './replicas.ts';

@@ -1,5 +1,5 @@
+import type { Happening, What } from '../happenings/happening.ts';
 import { FOLLOWS_MS } from './group.ts';
-import type { Happening, What } from './happening.ts';
 import type { Thread } from './threads/thread.ts';
 
 /** What beats are about. */

@@ -1,9 +1,9 @@
 import { type Beat, LATE_STEP_MS } from '../../../model/protocol/story.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { Happening } from '../happenings/happening.ts';
 import { deedsIn } from './actors.ts';
 import { isFlight } from './flights.ts';
 import type { Group } from './group.ts';
-import type { Happening } from './happening.ts';
 import { Hops } from './hops.ts';
 import type { StoryContext } from './scene.ts';
 import type { Thread } from './threads/thread.ts';

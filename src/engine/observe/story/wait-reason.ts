@@ -23,7 +23,7 @@ import { goDuration } from '../../components/kubelet/backoff.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { isTimer } from '../../kernel/message-log.ts';
 import type { Message } from '../../kernel/types.ts';
-import type { Happening } from './happening.ts';
+import type { Happening } from '../happenings/happening.ts';
 import type { StoryContext } from './scene.ts';
 
 /** More messages than lie between a timer and what is told of it. */

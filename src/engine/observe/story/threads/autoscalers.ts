@@ -2,8 +2,8 @@ import { isHoldingBack, metricFigures, saysReason } from '../../../../model/api/
 import type { Deployment, HorizontalPodAutoscaler } from '../../../../model/api/generated/types.ts';
 import { quantityNanos } from '../../../../model/api/quantity.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import { FOLLOWS_MS } from '../group.ts';
-import type { Happening } from '../happening.ts';
 import { keyOf, type StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied } from './taking.ts';
 import type { Thread } from './thread.ts';

@@ -3,7 +3,7 @@ import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { type CloudResponse, SHUTDOWN, UNINITIALIZED } from '../../../api/client/cloud-api.ts';
 import { wantsBalancer } from '../../../components/controllers/cloud/balancer-spec.ts';
 import { hasType } from '../../../kernel/types.ts';
-import type { Happening, What } from '../happening.ts';
+import type { Happening, What } from '../../happenings/happening.ts';
 import { isSystem, type StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 

@@ -1,14 +1,8 @@
 import type { BeatFact } from '../../../../words/beat-facts.ts';
-import type { Happening } from '../happening.ts';
+import { budgetIn } from '../../happenings/evictions.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import type { StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
-
-/** The budget that the API server names as the cause of a refusal, with its figures. */
-function budgetIn({ detail = '' }: Happening): { budget: string; needed?: number; healthy?: number } {
-  const [, budget = '', needed, healthy] =
-    /budget (\S+)(?: needs (\d+) healthy pods and has (\d+))?/.exec(detail) ?? [];
-  return { budget, ...(needed !== undefined && { needed: Number(needed), healthy: Number(healthy) }) };
-}
 
 /** A drain that a PodDisruptionBudget holds up. */
 export const EVICTIONS: readonly Thread[] = [

@@ -10,7 +10,7 @@ import {
   sharesOf,
 } from '../../../../model/network/gateways.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import type { StoryContext } from '../scene.ts';
 import { isNewlyApplied } from './taking.ts';
 import type { Thread } from './thread.ts';

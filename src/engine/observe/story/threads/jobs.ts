@@ -2,7 +2,7 @@ import type { CronJob, Event, Job, Pod } from '../../../../model/api/generated/t
 import { statusesOf } from '../../../../model/pods/pod-status.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import { endOf, trueCondition } from '../../../api/jobs.ts';
-import type { Happening, What } from '../happening.ts';
+import type { Happening, What } from '../../happenings/happening.ts';
 import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';

@@ -1,7 +1,7 @@
 import type { Event, PersistentVolumeClaim } from '../../../../model/api/generated/types.ts';
 import { requestOf } from '../../../api/volumes.ts';
+import type { Happening, What } from '../../happenings/happening.ts';
 import type { Milestone } from '../../narrate/milestones.ts';
-import type { Happening, What } from '../happening.ts';
 import type { StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';
 

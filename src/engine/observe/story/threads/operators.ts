@@ -1,6 +1,6 @@
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import { distinct } from '../lists.ts';
 import type { Thread } from './thread.ts';
 

@@ -1,8 +1,8 @@
 import type { Deployment } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { deepEqual } from '../../../api/share.ts';
+import type { Happening, What } from '../../happenings/happening.ts';
 import { speakerAt } from '../../narrate/speakers.ts';
-import type { Happening, What } from '../happening.ts';
 import { nameIn } from '../lists.ts';
 import { isWorkload, type StoryContext } from '../scene.ts';
 import type { Thread } from './thread.ts';

@@ -1,6 +1,6 @@
 import { programAt } from '../../../../model/machines/address.ts';
+import { REFUSALS } from '../../happenings/happening.ts';
 import { kept } from '../desired-state.ts';
-import { REFUSALS } from '../happening.ts';
 import type { Thread } from './thread.ts';
 
 /** What a real program on the user's computer writes, such as a controller. Its Events are only remarks. */

@@ -2,7 +2,7 @@ import { conditionOf } from '../../../../model/api/conditions.ts';
 import type { Node, Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { firstOrdinal, isWanted, ordinalOf } from '../../../api/ordinals.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import type { StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied, ownerKey } from './taking.ts';
 import type { Thread } from './thread.ts';

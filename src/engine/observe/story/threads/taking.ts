@@ -1,5 +1,5 @@
 import { controllerOf } from '../../../../model/api/object.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening } from '../../happenings/happening.ts';
 
 /** Whether a person has created an object of a kind. */
 export const isNewlyApplied = ({ what, before, object }: Happening, kind: string): boolean =>

@@ -1,5 +1,5 @@
 import type { BeatFact } from '../../../../words/beat-facts.ts';
-import type { Happening } from '../happening.ts';
+import type { Happening } from '../../happenings/happening.ts';
 import type { StoryContext } from '../scene.ts';
 
 /** One sort of beat that a kind of object tells in its own words. */

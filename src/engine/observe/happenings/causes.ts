@@ -36,12 +36,12 @@ export class Causes {
 
   /** The same happening with its `action`, and with the write that it `answers`. */
   trace(happening: Happening): Happening {
-    const { what, revision, causeId } = happening;
+    const { what, write, causeId } = happening;
     if (causeId === undefined) return happening;
     if (REACTIONS.has(what)) return { ...happening, answers: this.writeBehind(causeId) };
     if (!OF_AN_ACTION.has(what)) return happening;
     const traced = { ...happening, action: this.actionOf(this.actBehind(causeId), happening) };
-    if (what === 'desired-state-stored' && revision !== undefined) this.writes.set(revision, traced);
+    if (what === 'desired-state-stored' && write !== undefined) this.writes.set(write.revision, traced);
     return traced;
   }
 
