@@ -11,6 +11,7 @@ import type { Size } from '../../scene/kit/geometry.ts';
 import { hopMarks, showsHops } from '../../scene/kit/hops.ts';
 import { beadMarks, flightMarks, pathsIn, withMarks } from '../../scene/kit/motion.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
+import { type Pace, readingMs } from '../../words/reading-time.ts';
 import { Motion } from '../../worker/playback/pace.ts';
 import { Glides } from './glides.ts';
 import type { MovieFrame } from './movie.ts';
@@ -21,7 +22,7 @@ export interface Filming {
   readonly focus: Focus;
   readonly size: Size;
   readonly frameMs: number;
-  readingMs(text: string): number;
+  readonly pace: Pace;
 }
 
 /** As on the stage, the boxes follow the cluster less often than the messages move. */
@@ -34,7 +35,7 @@ const USUAL_MOTION_MS = 3_000;
 export async function* storyFrames(
   replay: Replay,
   steps: Iterable<Step> | AsyncIterable<Step>,
-  { view, focus, size, frameMs, readingMs }: Filming,
+  { view, focus, size, frameMs, pace }: Filming,
 ): AsyncGenerator<MovieFrame> {
   const { state } = replay;
   const beads = new Beads();
@@ -86,7 +87,7 @@ export async function* storyFrames(
     await draw();
     done = step.done;
     const text = caption?.lines.map((line) => line.text).join(' ') ?? '';
-    let leftMs = text === '' ? 0 : readingMs(text);
+    let leftMs = text === '' ? 0 : readingMs(text, pace);
     for (; glides.isMoving; leftMs -= frameMs) yield { scene: glides.after(frameMs), caption, ms: frameMs, done };
     if (text !== '') yield { scene: glides.after(0), caption, ms: Math.max(leftMs, frameMs), done };
   }

@@ -1,3 +1,4 @@
+import type { Pace } from '../../words/reading-time.ts';
 import { createStore } from 'zustand/vanilla';
 import type { Telling } from '../../model/protocol/story.ts';
 import type { Place } from './dock-state.ts';
@@ -6,9 +7,6 @@ import { upgradedPreferences } from './released.ts';
 export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
 
 export const THEMES: readonly Theme[] = ['system', 'light', 'dark', 'contrast', 'projector'];
-
-/** How fast the reader reads. */
-export type Pace = 'calm' | 'normal' | 'quick';
 
 export const PACES: readonly Pace[] = ['calm', 'normal', 'quick'];
 export const TELLINGS: readonly Telling[] = ['gist', 'parts', 'messages'];

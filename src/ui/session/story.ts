@@ -3,10 +3,9 @@ import type { StoryEvent } from '../../model/channel/source.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
-import { beatText } from '../../words/first-words.ts';
-import { wordCount } from '../../words/writing.ts';
+import { AFTER_MOTION_MS, standsMs } from '../../words/reading-time.ts';
 import { perSession } from './per-session.ts';
-import { type Pace, preferences } from './preferences.ts';
+import { preferences } from './preferences.ts';
 import { seek } from './seek.ts';
 import type { Session } from './session.ts';
 import type { StoryState, ToldBeat } from './story-state.ts';
@@ -75,28 +74,6 @@ function lastBefore({ told, story: present, list }: StoryState): ToldBeat | unde
 export function tell(session: Session, telling: Telling): void {
   preferences.setState({ telling });
   session.source.tell(telling);
-}
-
-// --- how long a sentence stands --------------------------------------------------------------------------------------
-
-/** Real ms for a sentence, and for each of its words. Nobody reads with less than a quarter of a second a word. */
-const READING: Readonly<Record<Pace, { readonly onceMs: number; readonly wordMs: number }>> = {
-  calm: { onceMs: 1_500, wordMs: 420 },
-  normal: { onceMs: 800, wordMs: 270 },
-  quick: { onceMs: 300, wordMs: 250 },
-};
-
-/** How long something that comes and goes has to stand to be read. */
-export function readingMs(text: string, pace: Pace = preferences.getState().pace): number {
-  const { onceMs, wordMs } = READING[pace];
-  return onceMs + wordMs * wordCount(text);
-}
-
-function standsMs({ fact, laterMs, meanwhile }: Beat): number {
-  const { lead, rest } = beatText(fact);
-  // "47 seconds later" is read too, and what became of the requests meanwhile.
-  const extraWords = (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6);
-  return readingMs(`${lead} ${rest}`) + extraWords * READING[preferences.getState().pace].wordMs;
 }
 
 // --- what the engine says --------------------------------------------------------------------------------------------
@@ -192,7 +169,7 @@ function update(session: Session): void {
     told,
     beat,
     list,
-    standsMs: beat === undefined ? 0 : standsMs(beat),
+    standsMs: beat === undefined ? 0 : standsMs(beat, preferences.getState().pace),
   });
   // The reader follows the motion first, so the reading time begins again when that is over.
   if (beat !== before || told?.isShown !== wasTold?.isShown) narrator.beganAt = performance.now();
@@ -218,9 +195,6 @@ const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
   beats.map(({ fact, to }, place) => ({ story: id, beat: place, fact, at: to, since }));
 
 // --- going on by itself ----------------------------------------------------------------------------------------------
-
-/** What the motion has come to is there to be seen, however long the sentence stood by then. */
-const AFTER_MOTION_MS = 800;
 
 /** Calls back once, when the present step has been shown and read. What comes back cancels that. */
 export function onceRead(session: Session, onRead: () => void): () => void {

@@ -19,7 +19,9 @@ import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
-import { readingMs, tellSince } from '../../session/story.ts';
+import { readingMs } from '../../../words/reading-time.ts';
+import { preferences } from '../../session/preferences.ts';
+import { tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
 import {
@@ -395,5 +397,5 @@ export function goOnInTime(session: Session): void {
   if (now.auto !== 'stops' || now.phase === 'playing' || now.isBusy || now.problems.length > 0 || isAtEnd(now)) return;
   if (stop?.control ?? (now.phase === 'before' && (stop?.question ?? stop?.goal ?? stop?.tasks))) return;
   const sentence = sentenceOf(now);
-  runner.timer = setTimeout(() => next(session), sentence === undefined ? 0 : readingMs(sentence));
+  runner.timer = setTimeout(() => next(session), sentence === undefined ? 0 : readingMs(sentence, preferences.getState().pace));
 }

@@ -11,7 +11,6 @@ import { withoutSwitches } from '../../../features/export/use-picture.ts';
 import { lessonStore } from '../../../lessons/player/store.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { readingMs } from '../../../session/story.ts';
 
 export type Scope = 'story' | 'run' | 'lesson';
 
@@ -22,7 +21,7 @@ export async function record(session: Session, scope: Scope, shown: Focus, optio
   const focus = { ...withoutSwitches(shown), memory: shown.memory && { ...shown.memory, baseline: undefined } };
   const replay = new Replay(openLine, options.signal);
   try {
-    const filming = { view, focus, size: options.size, frameMs: FRAME_MS[options.format], readingMs };
+    const filming = { view, focus, size: options.size, frameMs: FRAME_MS[options.format], pace: preferences.getState().pace };
     return await movieOf(storyFrames(replay, await stepsOf(session, scope, replay), filming), options);
   } finally {
     replay.close();

@@ -4,7 +4,7 @@ import { includes } from '../../../../scene/kit/staging.ts';
 import { say } from '../../../../words/first-words.ts';
 import { useSession } from '../../../session/context.ts';
 import { useCaptions, useMirror } from '../../../session/selectors.ts';
-import { readingMs } from '../../../session/story.ts';
+import { readingMs } from '../../../../words/reading-time.ts';
 import { newestOf, stillHolds } from './current.ts';
 
 /** Real time from a caption that is overtaken to the next one, so that a burst does not flicker. */
