@@ -37,6 +37,8 @@ import { part } from './kernel/parts.ts';
 import { takeRecording } from './kernel/recording.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import type { Message } from './kernel/types.ts';
+import { type HeldBack, heldAt, heldUsers } from '../model/protocol/held-back.ts';
+import { withoutHeld } from './observe/story/shown.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
 import type { FullDiagnosis } from './observe/diagnosis/findings.ts';
 import { networkOf } from './packets/machine-network.ts';
@@ -335,11 +337,13 @@ export class ClusterQueries {
     return this.inputs.users;
   }
 
-  /** @internal */
-  examine(options?: DiagnosisOptions): FullDiagnosis {
-    const { kernel, reader, faults } = this;
+  /** @internal With `heldBack`, it examines the cluster as a step of a story shows it. */
+  examine(options?: DiagnosisOptions, heldBack?: readonly HeldBack[]): FullDiagnosis {
+    const { kernel, faults } = this;
+    const reader = withoutHeld(this.reader, heldBack, kernel.now);
+    const users = heldUsers(this.users(), heldAt(heldBack, kernel.now));
     const { pastCalls } = this.inputs.users ?? {};
-    return part('diagnosis').diagnose({ kernel, reader, faults, users: this.users(), pastCalls }, options);
+    return part('diagnosis').diagnose({ kernel, reader, faults, users, pastCalls }, options);
   }
 
   snapshot(): PackedSnapshot {

@@ -9,6 +9,7 @@ import {
 import { part } from '../engine/kernel/parts.ts';
 import type { Query, QueryAnswers } from '../model/channel/query.ts';
 import { isRunForChange, summaryOf } from '../model/protocol/ran-line.ts';
+import type { Beat } from '../model/protocol/story.ts';
 import type { Run } from '../model/runs/run.ts';
 import { tryApply } from './try-apply.ts';
 
@@ -17,6 +18,7 @@ export function answerOf(
   query: Exclude<Query, { ask: 'acts' | 'call' | 'ownRun' | 'resumePoint' | 'runUpToHere' }>,
   cluster: SimulatedCluster,
   run: (isQuick?: boolean, sight?: object) => Run,
+  heldBack?: Beat['heldBack'],
 ): QueryAnswers[keyof QueryAnswers] {
   switch (query.ask) {
     case 'why':
@@ -27,8 +29,10 @@ export function answerOf(
       return cluster.trace(query.target) ?? null;
     case 'message':
       return cluster.message(query.id) ?? null;
-    case 'diagnosis':
-      return { ...cluster.diagnosis(query), typedWriteAt: lastTypedWriteAt(cluster.kernel) };
+    case 'diagnosis': {
+      const { apps, findings } = cluster.examine(query, heldBack);
+      return { apps, findings, typedWriteAt: lastTypedWriteAt(cluster.kernel) };
+    }
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':

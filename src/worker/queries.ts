@@ -33,5 +33,5 @@ export function answerQuery(query: Query, host: Queried): QueryAnswers[keyof Que
     const hasOnlySetUp = history.branches.every(({ inputs }) => inputs.length <= history.setUpInputs);
     return { run: withBranches(run(query.isQuick, query.sight), history), number, hasOnlySetUp };
   }
-  return answerOf(query, player.results.answering(history, query), run) ?? null;
+  return answerOf(query, player.results.answering(history, query), run, player.story.heldBack) ?? null;
 }

@@ -3,7 +3,6 @@ import type { Answer } from '../../model/protocol/answer.ts';
 import { AFTERWORDS, type Beat, ENDINGS } from '../../model/protocol/story.ts';
 import { stopIfPartMissed } from '../kernel/parts.ts';
 import type { AnswerWork, Audience, Onlooker } from './answer/answer.ts';
-import type { Witness } from './happenings/witness.ts';
 import { type Foresight, Lookahead, type StoryCopy } from './story/lookahead.ts';
 
 /**
@@ -139,15 +138,16 @@ export class Consequences implements Foresight {
     };
     if (!this.action.isBrief) return { ...this.alone(), work: this.action.record({ onChange }) };
     const onlooker: Onlooker = {
-      begin: (copy, witness) => {
-        pass.story = storyOf(copy, witness);
+      begin: (copy) => {
+        pass.story = storyOf(copy);
       },
       see: (message, happenings) => {
         this.count?.();
-        return pass.story?.see(message, happenings) === true;
+        return pass.story?.follow(message, happenings) === true;
       },
       watchesUsers: () => pass.story?.watchesUsers !== false,
-      takeOver: () => {
+      takeOver: (witness) => {
+        if (pass.story) pass.story.witness = witness;
         pass.isAlone = true;
       },
     };
@@ -170,8 +170,8 @@ export class Consequences implements Foresight {
   }
 }
 
-const storyOf = (copy: StoryCopy, witness?: Witness): Lookahead =>
-  new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true, witness);
+const storyOf = (copy: StoryCopy): Lookahead =>
+  new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
 
 /** The places of the idle steps that nothing but a summary follows. */
 function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {

@@ -1,7 +1,7 @@
 import type { EndpointSlice, Pod } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { hostOf } from '../machines/address.ts';
-import { type HeldBack, heldAt, heldObjects } from '../protocol/held-back.ts';
+import { type HeldBack, heldAt, heldObjects, heldUsers } from '../protocol/held-back.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import { overlay } from '../state/overlay.ts';
 import type { ComponentView } from '../views/components.ts';
@@ -26,6 +26,7 @@ export function asShown(state: ClusterState, heldBack: readonly HeldBack[] | und
     object.kind === 'Pod' && ((object as Pod).spec.nodeName ?? '') === node;
   const { messages, lastWritten, podCounts } = state;
   const shown: ClusterState = overlay(state, {
+    users: heldUsers(state.users, held),
     messages,
     lastWritten,
     podCounts,

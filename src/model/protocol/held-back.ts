@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
+import type { Served, UsersView } from '../views/users.ts';
 
 /**
  * Components work at the same time, but a story tells one step after the other. This is something that has happened in the
@@ -29,6 +30,8 @@ export interface HeldRule {
   readonly shown: readonly string[] | null;
   /** When the nodes' rules had last been written. */
   readonly writtenAt: number;
+  /** How each group of users was served before, by its name. What the rule does for them waits with it. */
+  readonly served?: Readonly<Record<string, Served | null>>;
 }
 
 export interface HeldPull {
@@ -52,4 +55,10 @@ export const heldAt = (all: readonly HeldBack[] | undefined, now: number): HeldB
 /** The objects that a picture has in the place of the cluster's, by their keys. */
 export function heldObjects(held: readonly HeldBack[]): Map<string, KubernetesObject | null> {
   return new Map(held.toReversed().flatMap((one) => (one.of === 'write' ? [[one.key, one.shown] as const] : [])));
+}
+
+/** The users as they fared before the first rule that is held back. */
+export function heldUsers(users: readonly UsersView[], held: readonly HeldBack[]): readonly UsersView[] {
+  const { served } = held.find((one): one is HeldBack & HeldRule => one.of === 'rule' && one.served !== undefined) ?? {};
+  return served ? users.map((one) => (one.name in served ? { ...one, served: served[one.name] ?? undefined } : one)) : users;
 }

@@ -236,6 +236,11 @@ export class Storyteller {
     return this.place;
   }
 
+  /** What the present step does not show yet. */
+  get heldBack(): Beat['heldBack'] {
+    return this.line?.beats[this.place]?.heldBack;
+  }
+
   /** How many acts of this very moment have been told. A story that begins now begins with them again. */
   actsToldAt(now: number): number {
     if (this.line?.since !== now) return 0;

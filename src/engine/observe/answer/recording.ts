@@ -44,14 +44,14 @@ const STARTS: ReadonlySet<What> = new Set(['process-started', 'container-started
 
 /** Sees the same run as a recording, from the last step on. */
 export interface Onlooker {
-  /** From here on it may read the copy. It needs the witness only after it has taken over. */
-  begin(copy: Copy, witness: Witness): void;
+  /** From here on it may read the copy. */
+  begin(copy: Copy): void;
   /** Says whether it has seen enough. */
   see(message: Message, happenings: readonly Happening[]): boolean;
   /** Whether it still waits to see how the users fare. */
   watchesUsers(): boolean;
   /** The recording has no more use for that copy, so the onlooker has to advance it. */
-  takeOver(): void;
+  takeOver(witness: Witness): void;
 }
 
 export class Recording {
@@ -133,18 +133,20 @@ export class Recording {
   admit(onlooker: Onlooker): void {
     // A story has to be the same as one that begins here by itself.
     this.witness = new Witness(this.copy, this.witness);
-    onlooker.begin(this.copy, this.witness);
+    // It finds the acts of this moment by itself, too.
+    this.witness.acts();
+    onlooker.begin(this.copy);
     this.onlooker = onlooker;
   }
 
   /** An onlooker that has not seen enough keeps the copy, and the recording goes on with another. */
   part(): void {
-    const { onlooker } = this;
+    const { onlooker, witness } = this;
     if (onlooker === undefined) return;
     this.copy = this.copy.fork();
-    this.witness = new Witness(this.copy, this.witness);
+    this.witness = new Witness(this.copy, witness);
     this.onlooker = undefined;
-    onlooker.takeOver();
+    onlooker.takeOver(witness);
   }
 
   noteStep(): void {

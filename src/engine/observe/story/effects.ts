@@ -1,4 +1,5 @@
 import type { Effect, HeldBack, HeldRule } from '../../../model/protocol/held-back.ts';
+import type { UsersView } from '../../../model/views/users.ts';
 import type { MachineState } from '../../components/machine/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
@@ -10,12 +11,20 @@ import type { Happening, Write } from '../happenings/happening.ts';
 /** A kubelet reports that it is creating a pod's containers at most so long before it asks the runtime for them. */
 const PREPARES_MS = 400;
 
+/** Reading the users' figures is costly, and the nodes write their rules at nearly the same time. */
+const FARED_MS = 250;
+
 /** The first write to each object that a picture does not have yet, by the object's key. */
 export type HiddenWrites = ReadonlyMap<string, Write>;
 
 /** What the cluster has done during a story, and how much of that its steps have come to. */
 export class Effects {
   private readonly kernel: Kernel;
+  private readonly users: () => readonly UsersView[];
+  /** How the users fared when rules were last written. */
+  private fared: { readonly at: number; readonly served: HeldRule['served'] } | undefined;
+  /** A picture has had the users as they were at this time. */
+  private usersShownUntil = 0;
   /** In the order of their revisions. */
   private writes: Write[] = [];
   /** What happened on nodes. Most of it is never held back, so it is worked out on demand. */
@@ -29,8 +38,9 @@ export class Effects {
   /** By node: the last two times at which its rules were written. */
   private readonly rulesWritten = new Map<string, readonly [before: number, last: number]>();
 
-  constructor(kernel: Kernel) {
+  constructor(kernel: Kernel, users: () => readonly UsersView[]) {
     this.kernel = kernel;
+    this.users = users;
     for (const node of kernel.machines.keys()) {
       const at = kernel.state<MachineState>(`machine@${node}`)?.packetFilterAt ?? 0;
       this.rulesWritten.set(node, [at, at]);
@@ -68,9 +78,13 @@ export class Effects {
     if (rules === undefined || !packetFilter) return;
     const full = { config: packetFilter.config, node: packetFilter.node };
     const nodes = [node, ...sharersOf(this.kernel, by).map(hostOf)];
+    if (this.fared === undefined || at > this.fared.at + FARED_MS)
+      this.fared = { at, served: Object.fromEntries(this.users().map(({ name, served }) => [name, served ?? null])) };
+    const { fared } = this;
     this.onNodes.set(happening, (): HeldRule => {
       const filter = rules && restoreRules(null, { full, large: false, set: [[service, rules]], remove: [] });
-      return { of: 'rule', nodes, service, writtenAt, shown: (filter && endpointsIn(filter)[service]) ?? null };
+      const shown = (filter && endpointsIn(filter)[service]) ?? null;
+      return { of: 'rule', nodes, service, writtenAt, shown, ...(fared.at > this.usersShownUntil && { served: fared.served }) };
     });
   }
 
@@ -118,6 +132,11 @@ export class Effects {
   /** A step has ended at that time, and these are still to be told. */
   noteShown(at: number, later: readonly Happening[]): void {
     this.podsShownUntil = Math.min(at, this.preparedSince(later));
+  }
+
+  /** A step tells how the users fare at that time, so no later picture may go back behind it. */
+  showUsers(at: number): void {
+    this.usersShownUntil = at;
   }
 
   /** When the kubelets began with the pods for which they make these calls. */

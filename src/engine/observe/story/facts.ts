@@ -1,8 +1,8 @@
 import { conditionOf, readyOf } from '../../../model/api/conditions.ts';
-import type { Deployment, Event, Lease, Node, Pod, Service } from '../../../model/api/generated/types.ts';
+import type { ContainerStatus, Deployment, Event, Lease, Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
-import { keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { podState, statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { BeatFact, NodeShare, Whose } from '../../../words/beat-facts.ts';
@@ -200,7 +200,10 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const app = appOf(list, scene).name;
     const isRestarted = of(list, 'container-restarted').length > 0;
     const pods = distinct(list, ({ key }) => (isPod(key) ? key : undefined));
-    const ended = pods.flatMap((key) => endedIn(scene.find(key) as Pod | undefined)).at(-1);
+    // The report of the exit may come after the step. Once it has come, a later one is about the next run.
+    const reported = scene.pods.filter((pod) => statusesOf(pod).some(isBackingOff));
+    const podAt = (key: string) => reported.find((pod) => keyIn(pod) === key) ?? (scene.find(key) as Pod | undefined);
+    const ended = pods.flatMap((key) => endedIn(podAt(key))).at(-1);
     // Who was away when it ended does not know how.
     if (ended === undefined || ended.reason === 'Unknown') return { say: 'containers-restarted', pods: pods.length };
     const isProbed = pods.some((key) => scene.hasFailedProbe(key));
@@ -355,6 +358,8 @@ function addressOf(service: Service | undefined): string | undefined {
 
 /** They may act only as long as they hold a lease. */
 const LEASED: ReadonlySet<string> = new Set(['scheduler', 'controller-manager']);
+
+const isBackingOff = ({ state }: ContainerStatus): boolean => state?.waiting?.reason === 'CrashLoopBackOff';
 
 const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; readonly reason?: string }[] =>
   (pod === undefined ? [] : statusesOf(pod)).flatMap(

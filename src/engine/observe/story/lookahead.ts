@@ -6,11 +6,11 @@ import type { Message } from '../../kernel/types.ts';
 import type { Happening } from '../happenings/happening.ts';
 import { Witness } from '../happenings/witness.ts';
 import { hasLooseEnds, unfinishedIn } from './apps.ts';
-import { retriesOldPull } from './failed-pulls.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import { answeredTopic, mainTopic } from './main-steps.ts';
 import { MountedFiles } from './mounted-files.ts';
+import { OldFailures } from './old-failures.ts';
 import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
 import { PeriodicWork } from './periodic-work.ts';
@@ -33,6 +33,8 @@ const REQUESTS_MS = 20_000;
 const DIAL_AGAIN_MS = 1_000;
 /** Whatever is still on its way, a story ends after so long without news. */
 const LONGEST_QUIET_MS = 7_200_000;
+/** Every failing container has been tried again by then, because a kubelet waits for five minutes at most. */
+const MANY_RETRIES_MS = 330_000;
 const ASK_AGAIN_MS = 1_000;
 
 /** Why a story has no more beats: nothing is left to happen, or only what has been tried in vain is tried again. */
@@ -56,14 +58,15 @@ export type Foresight = Pick<Lookahead, 'beats' | 'changes' | 'endsAt' | 'now' |
 export class Lookahead {
   private readonly cluster: StoryCopy;
   private readonly telling: Telling;
-  private readonly witness: Witness;
+  /** @internal Whoever has advanced the copy so far hands its own over. */
+  witness: Witness;
   private readonly grouper = new Grouper<Topic>();
   private readonly scene: StoryContext;
   private readonly periodicWork: PeriodicWork;
   private readonly outline: Outline | undefined;
   private readonly mountedFiles: MountedFiles | undefined;
   private readonly leadsToAnswer: boolean;
-  private readonly isOldNews: ((happening: Happening) => boolean) | undefined;
+  private readonly oldFailures: OldFailures | undefined;
   private readonly teller: Teller;
   private readonly requests: RequestWatch;
   private readonly limit: number;
@@ -87,29 +90,26 @@ export class Lookahead {
    * Takes the copy over. `limit`: the story ends there, for something else is done to the cluster then. A story that
    * `leadsToAnswer` also has the late consequences that an answer names, which a lesson's author may want to keep for later.
    */
-  constructor(
-    copy: StoryCopy,
-    telling: Telling,
-    limit = Number.POSITIVE_INFINITY,
-    leadsToAnswer = false,
-    witness = new Witness(copy),
-  ) {
+  constructor(copy: StoryCopy, telling: Telling, limit = Number.POSITIVE_INFINITY, leadsToAnswer = false) {
     this.leadsToAnswer = leadsToAnswer;
     this.cluster = copy;
     this.telling = telling;
     this.limit = limit;
     this.newsAt = copy.now;
-    this.witness = witness;
+    this.witness = new Witness(copy);
     this.scene = new StoryContext(copy, copy.kernel);
-    const unfinished = unfinishedIn(this.scene);
+    // Without an action, the retries are what there is to tell.
+    const hasAction = copy.kernel.log.acts.at(-1)?.sentAt === copy.now;
+    this.oldFailures = leadsToAnswer && hasAction ? new OldFailures(this.scene, copy.now) : undefined;
+    const unfinished = unfinishedIn(this.scene).filter((app) => !this.oldFailures?.has(app));
     const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
     this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
     this.requests = new RequestWatch(copy);
-    this.isOldNews = leadsToAnswer ? retriesOldPull(this.scene) : undefined;
     this.mountedFiles = leadsToAnswer ? new MountedFiles(this.scene) : undefined;
     this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished);
     this.periodicWork = new PeriodicWork(this.scene);
-    for (const act of this.witness.acts()) this.take(act);
+    for (const act of this.witness.acts()) this.hear(act);
+    this.takeNews();
   }
 
   /** When the last of it has happened, also of what is not told. */
@@ -148,13 +148,14 @@ export class Lookahead {
   }
 
   /** For whoever advances the copy in place of `goOn`. Says whether the story ends with this message. */
-  see(message: Message, happenings = this.witness.see(message)): boolean {
+  see(message: Message): boolean {
+    return this.follow(message, this.witness.see(message));
+  }
+
+  /** @internal The same for a message that another witness has seen. */
+  follow(message: Message, happenings: readonly Happening[]): boolean {
     if (message.body.type === 'machineNews' && message.body.isNewData) this.scene.readStore();
-    for (const happening of happenings) {
-      if (happening.write) this.scene.record(happening.write);
-      const news = happening.isRoutine ? this.mountedFiles?.updateIn(happening) : happening;
-      if (news !== undefined) this.take(news);
-    }
+    for (const happening of happenings) this.hear(happening);
     if (this.telling === 'messages' && isFlight(message)) {
       this.teller.tellMessage(message);
       this.hasNews();
@@ -164,18 +165,37 @@ export class Lookahead {
     // A command that still runs would otherwise end the story before the eviction has become a step.
     if (isEvictionTimer(message)) this.newsAt = now;
     const fact = this.requests.see();
-    if (fact !== undefined) this.take({ what: 'requests', at: now, message, by: 'users', fact });
-    if (now >= this.grouper.nextAt && !this.outline?.isWaiting(now)) this.tellComplete(now);
+    if (fact !== undefined) this.hear({ what: 'requests', at: now, message, by: 'users', fact });
+    this.takeNews();
     if (!this.cluster.settled) this.settledAt = undefined;
     else this.settledAt ??= now;
+    const knownUntil = this.oldFailures?.undecidedSince ?? now;
+    if (knownUntil >= this.grouper.nextAt && !this.outline?.isWaiting(knownUntil)) this.tellComplete(knownUntil);
+    // The story waits for the outcome of a retry, but among many failing pods there may always be one.
+    const isLongQuiet = knownUntil >= this.newsAt + MANY_RETRIES_MS;
+    if (this.oldFailures?.undecidedSince !== undefined && !isLongQuiet) return false;
     const end = this.endAt(now);
     if (end !== undefined) this.finish(end);
     return end !== undefined;
   }
 
+  private hear(happening: Happening): void {
+    const { write, isRoutine } = happening;
+    if (write) this.scene.record(write);
+    if (!isRoutine) this.scene.effects.note(happening);
+    if (this.oldFailures) this.oldFailures.hear(happening);
+    else if (!isRoutine) this.take(happening);
+    const update = this.mountedFiles?.updateIn(happening);
+    if (update !== undefined) this.hear(update);
+  }
+
+  private takeNews(isEnd = false): void {
+    if (this.oldFailures?.undecidedSince === undefined) return;
+    for (const happening of this.oldFailures.news(this.cluster.now, isEnd)) this.take(happening);
+  }
+
   private take(happening: Happening): void {
     const { what, at, message, key = '' } = happening;
-    if (this.isOldNews?.(happening)) return;
     // The page shows a write when etcd has committed it, which is before it reports it.
     if (what === 'requests') this.changes.push(this.requests.changedAt);
     else if (what !== 'event' && !this.scene.isOfCrashLoop(happening))
@@ -266,6 +286,7 @@ export class Lookahead {
   private finish(end: End, isCutShort = false): void {
     this.end = end;
     const now = this.settledAt ?? this.cluster.now;
+    this.takeNews(true);
     this.tellComplete(Number.POSITIVE_INFINITY);
     const last: BeatFact | undefined =
       end === 'retries'

@@ -113,7 +113,7 @@ export class StoryContext {
   constructor(store: Store, kernel: Kernel) {
     this.moment = { at: kernel.now };
     this.store = store;
-    this.effects = new Effects(kernel);
+    this.effects = new Effects(kernel, () => store.users());
     this.readStore();
     this.kernel = kernel;
     this.began = kernel.now;
@@ -325,7 +325,6 @@ export class StoryContext {
   /** Takes note of what later sentences depend on. */
   note(happening: Happening): void {
     const { what, key = '', at, before, by, host, object, detail = '' } = happening;
-    this.effects.note(happening);
     if (what === 'desired-state-stored') this.written.push(happening);
     if (what === 'desired-state-stored' && isWorkload(key)) this.applied.add(key);
     if (what === 'desired-state-stored' && object?.kind === 'Deployment' && !before) this.newDeployments.add(key);

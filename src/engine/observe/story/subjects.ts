@@ -31,12 +31,15 @@ function changedBy({ what, key, object, host, detail }: Happening, scene: StoryC
   if (key !== undefined) return [key];
   if (what === 'fault' || what === 'healed') return scene.find(`Node//${host}`) ? [`Node//${host}`] : [];
   if (what !== 'image-asked' || host === undefined) return [];
-  // A kubelet asks for an image without saying for which pod. The runtime knows images by their full names.
-  const waiting = scene.podsOn(host).filter((pod) => !isReady(pod));
-  const needing = waiting.filter(({ spec }) =>
-    [...(spec.initContainers ?? []), ...spec.containers].some(({ image = '' }) => detail?.includes(image)),
-  );
-  return needing.map(keyOf);
+  // A kubelet asks for an image without saying for which pod.
+  return scene.podsOn(host).flatMap((pod) => (!isReady(pod) && needsImage(pod, detail ?? '') ? keyOf(pod) : []));
+}
+
+/** The runtime knows images by their full names. */
+export function needsImage({ spec }: Pod, fullName: string): boolean {
+  const { initContainers = [], containers, volumes = [] } = spec;
+  const images = [...initContainers, ...containers].map(({ image }) => image);
+  return [...images, ...volumes.map(({ image }) => image?.reference)].some((one) => one && fullName.includes(one));
 }
 
 /** A pod's owner and its app, the node that it has just been given, and an EndpointSlice's Service. */

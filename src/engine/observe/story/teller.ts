@@ -161,6 +161,7 @@ export class Teller {
   private addOfRequests(fact: BeatFact, at: number): void {
     const from = this.until;
     this.until = Math.max(from, at);
+    this.scene.effects.showUsers(this.until);
     const objects = fact.say === 'requests-fail' && fact.node !== undefined ? [`Node//${fact.node}`] : [];
     const about = {
       actor: 'users',

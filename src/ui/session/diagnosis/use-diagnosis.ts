@@ -3,10 +3,12 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { QueryAnswers } from '../../../model/channel/query.ts';
 import { withBlame } from '../../../model/protocol/blame.ts';
+import { heldAt, heldUsers } from '../../../model/protocol/held-back.ts';
 import { isHarmful } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../context.ts';
 import { perSession } from '../per-session.ts';
 import type { Session } from '../session.ts';
+import { heldBackIn } from '../story-state.ts';
 import { lastChangeAmong } from './standing.ts';
 import { type DiagnosisState, diagnosisStore, withoutCauses, withPresentShares } from './store.ts';
 
@@ -107,7 +109,9 @@ class Follower {
       this.#isResting = mirror.isAtRest && diagnosis?.findings.length === 0 && !(mirror.isCrowded || this.#isUrgent);
       const least = this.#isResting ? MOST_PAUSE_MS : LEAST_PAUSE_MS;
       const pauseMs = Math.min(most, Math.max(least, PAUSE_PER_MS * (performance.now() - askedAt)));
-      this.#pause = setTimeout(() => this.#resume(), pauseMs);
+      // A step has come to stand while this answer was on its way, so it is about an earlier moment.
+      const isBehind = this.#isUrgent && this.#session.story.getState().told?.isShown;
+      this.#pause = setTimeout(() => this.#resume(), isBehind && !mirror.isCrowded ? 0 : pauseMs);
     });
   }
 
@@ -126,7 +130,9 @@ class Follower {
     if (this.#answer === undefined) return;
     const { apps, typedWriteAt } = this.#answer;
     const lastChange = lastChangeAmong(this.#session.mirror.marks, typedWriteAt);
-    const all = withPresentShares(this.#answer.findings, this.#session.mirror.users);
+    const { mirror, story } = this.#session;
+    const users = heldUsers(mirror.users, heldAt(heldBackIn(story.getState()), mirror.now));
+    const all = withPresentShares(this.#answer.findings, users);
     const store = diagnosisStore(this.#session);
     const before = store.getState();
     const findings = before.isSecret ? withoutCauses(all) : withBlame(all, before.blame);
