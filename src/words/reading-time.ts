@@ -1,5 +1,5 @@
 /** How long a sentence stands, in real ms. It depends on the reader's language, which the worker does not have. */
-import type { Beat } from '../model/protocol/story.ts';
+import type { BeatFact, Counted } from './beat-facts.ts';
 import { beatText } from './first-words.ts';
 import { wordCount } from './writing.ts';
 
@@ -21,7 +21,13 @@ export function readingMs(text: string, pace: Pace, extraWords = 0): number {
   return onceMs + wordMs * (wordCount(text) + extraWords);
 }
 
-export function standsMs({ fact, laterMs, meanwhile }: Beat, pace: Pace): number {
+interface StepText {
+  readonly fact: BeatFact;
+  readonly laterMs?: number;
+  readonly meanwhile?: Counted;
+}
+
+export function standsMs({ fact, laterMs, meanwhile }: StepText, pace: Pace): number {
   const { lead, rest } = beatText(fact);
   // "47 seconds later" is read too, and what became of the requests meanwhile.
   return readingMs(`${lead} ${rest}`, pace, (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6));

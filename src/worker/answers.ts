@@ -1,4 +1,5 @@
 import {
+  diagnosisAsShown,
   FAULT_KINDS,
   lastTypedWriteAt,
   outlineOf,
@@ -29,10 +30,8 @@ export function answerOf(
       return cluster.trace(query.target) ?? null;
     case 'message':
       return cluster.message(query.id) ?? null;
-    case 'diagnosis': {
-      const { apps, findings } = cluster.examine(query, heldBack);
-      return { apps, findings, typedWriteAt: lastTypedWriteAt(cluster.kernel) };
-    }
+    case 'diagnosis':
+      return { ...diagnosisAsShown(cluster, heldBack, query), typedWriteAt: lastTypedWriteAt(cluster.kernel) };
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':

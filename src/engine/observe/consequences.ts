@@ -170,8 +170,7 @@ export class Consequences implements Foresight {
   }
 }
 
-const storyOf = (copy: StoryCopy): Lookahead =>
-  new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
+const storyOf = (copy: StoryCopy): Lookahead => new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
 
 /** The places of the idle steps that nothing but a summary follows. */
 function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {

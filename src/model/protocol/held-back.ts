@@ -59,6 +59,9 @@ export function heldObjects(held: readonly HeldBack[]): Map<string, KubernetesOb
 
 /** The users as they fared before the first rule that is held back. */
 export function heldUsers(users: readonly UsersView[], held: readonly HeldBack[]): readonly UsersView[] {
-  const { served } = held.find((one): one is HeldBack & HeldRule => one.of === 'rule' && one.served !== undefined) ?? {};
-  return served ? users.map((one) => (one.name in served ? { ...one, served: served[one.name] ?? undefined } : one)) : users;
+  const { served } =
+    held.find((one): one is HeldBack & HeldRule => one.of === 'rule' && one.served !== undefined) ?? {};
+  return served
+    ? users.map((one) => (one.name in served ? { ...one, served: served[one.name] ?? undefined } : one))
+    : users;
 }

@@ -3,7 +3,7 @@
 /** While a step stands, the top bar and the users' label say nothing that only a later step brings about. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Lookahead } from '../../engine/cluster.ts';
+import { diagnosisAsShown, Lookahead } from '../../engine/cluster.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { type WatchedCluster, watchCluster } from '../../headless/scene.ts';
@@ -38,7 +38,7 @@ function contradictions({ cluster, state }: WatchedCluster, beats: readonly Beat
     cluster.publish();
     const shown = asShown(state, beat.heldBack);
     const read = isHeld ? shown : state;
-    const { findings } = cluster.examine({}, isHeld ? beat.heldBack : undefined);
+    const { findings } = diagnosisAsShown(cluster, isHeld ? beat.heldBack : undefined);
     const { tone } = verdictOf(read, { findings, health: [] });
     const found = tone === 'good' && shortfallOf(shown) ? [`all is well, but ${shortfallOf(shown)}`] : [];
     for (const { of, fact } of findings.flatMap(({ symptoms }) => symptoms)) {

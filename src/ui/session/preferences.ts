@@ -1,6 +1,6 @@
-import type { Pace } from '../../words/reading-time.ts';
 import { createStore } from 'zustand/vanilla';
 import type { Telling } from '../../model/protocol/story.ts';
+import type { Pace } from '../../words/reading-time.ts';
 import type { Place } from './dock-state.ts';
 import { upgradedPreferences } from './released.ts';
 

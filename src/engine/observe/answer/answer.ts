@@ -24,7 +24,7 @@ export type AnswerWork = Generator<void, Answer>;
 
 /** What else is derived from the run with the change, or wants to know how far that is. */
 export interface Audience {
-  /** It joins the acts of a run. */
+  /** @internal It joins the acts of a run. */
   readonly onlooker?: Onlooker;
   /** Called as soon as the steps are known to do more than read. */
   onChange?(): void;

@@ -84,7 +84,14 @@ export class Effects {
     this.onNodes.set(happening, (): HeldRule => {
       const filter = rules && restoreRules(null, { full, large: false, set: [[service, rules]], remove: [] });
       const shown = (filter && endpointsIn(filter)[service]) ?? null;
-      return { of: 'rule', nodes, service, writtenAt, shown, ...(fared.at > this.usersShownUntil && { served: fared.served }) };
+      return {
+        of: 'rule',
+        nodes,
+        service,
+        writtenAt,
+        shown,
+        ...(fared.at > this.usersShownUntil && { served: fared.served }),
+      };
     });
   }
 

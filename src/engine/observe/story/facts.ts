@@ -1,5 +1,13 @@
 import { conditionOf, readyOf } from '../../../model/api/conditions.ts';
-import type { ContainerStatus, Deployment, Event, Lease, Node, Pod, Service } from '../../../model/api/generated/types.ts';
+import type {
+  ContainerStatus,
+  Deployment,
+  Event,
+  Lease,
+  Node,
+  Pod,
+  Service,
+} from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';

@@ -16,7 +16,7 @@ const old = (container: string): string =>
   `{apiVersion: apps/v1, kind: Deployment, metadata: {name: old, namespace: other}, spec: {selector: {matchLabels: {app: old}}, template: {metadata: {labels: {app: old}}, spec: {containers: [{name: app, ${container}}]}}}}`;
 const running = (script: string, more = ''): string => old(`image: busybox, command: [sh, -c, '${script}'], ${more}`);
 
-function after(manifest: string, ms: number): SimulatedCluster {
+function clusterWith(manifest: string, ms: number): SimulatedCluster {
   const cluster = HEALTHY.fork();
   cluster.run('kubectl create namespace other');
   cluster.apply(manifest);
@@ -48,7 +48,7 @@ describe('a story leaves out the retries of', () => {
     ['a failing liveness probe', old('image: nginx:1.27, livenessProbe: {tcpSocket: {port: 81}}'), 110_000],
     ['pods beyond a quota', `${QUOTA}\n---\n${running('sleep 9999')}`, 20_000],
   ])('%s', (_name, manifest, ms) => {
-    const story = storyOf(after(manifest, ms), SCALE);
+    const story = storyOf(clusterWith(manifest, ms), SCALE);
     expect(story.join('\n')).not.toMatch(/\bold\b|again|exit|restart|refuse/i);
     expect(story, story.join('\n')).toHaveLength(length);
   });
@@ -56,7 +56,10 @@ describe('a story leaves out the retries of', () => {
 
 describe('a story tells', () => {
   const optional = 'envFrom: [{configMapRef: {name: fix, optional: true}}]';
-  const looping = after(running('test -z "$CODE" && exit 1; test $CODE = 0 || exit $CODE; sleep 9999', optional), 20_000);
+  const looping = clusterWith(
+    running('test -z "$CODE" && exit 1; test $CODE = 0 || exit $CODE; sleep 9999', optional),
+    20_000,
+  );
   const withCode = (code: number): string =>
     storyOf(looping, `kubectl create configmap fix -n other --from-literal=CODE=${code}`).join('\n');
 
@@ -65,7 +68,7 @@ describe('a story tells', () => {
   it('a retry that fails in another way', () => expect(withCode(7)).toMatch(/keeps exiting/));
 
   it('how a container is killed for the third time', () => {
-    const cluster = after(old('image: nginx:1.27'), 30_000);
+    const cluster = clusterWith(old('image: nginx:1.27'), 30_000);
     const kill = 'kubectl exec -n other deploy/old -- kill 1';
     for (let i = 0; i < 2; i++) {
       cluster.run(kill);

@@ -1,5 +1,11 @@
 import { conditionOf, isReady } from '../../../model/api/conditions.ts';
-import type { ContainerStateTerminated, ContainerStatus, Event, Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
+import type {
+  ContainerStateTerminated,
+  ContainerStatus,
+  Event,
+  Pod,
+  ReplicaSet,
+} from '../../../model/api/generated/types.ts';
 import { keyOf as keyOfName } from '../../../model/objects/keys.ts';
 import { statusesOf } from '../../../model/pods/pod-status.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
@@ -146,7 +152,8 @@ const failuresOf = (pod: Pod): string[] =>
     return wait === undefined ? [] : JSON.stringify(wait);
   });
 
-const lastEndOf = ({ state, lastState }: ContainerStatus): ContainerStateTerminated | undefined => state?.terminated ?? lastState?.terminated;
+const lastEndOf = ({ state, lastState }: ContainerStatus): ContainerStateTerminated | undefined =>
+  state?.terminated ?? lastState?.terminated;
 
 const lastExitOf = (status: ContainerStatus): string => `${status.name} exits with ${lastEndOf(status)?.exitCode}`;
 

@@ -17,7 +17,9 @@ export function withoutHeld<Reader extends Objects>(reader: Reader, heldBack: Be
   const held = heldObjects(heldAt(heldBack, now));
   if (held.size === 0) return reader;
   const list = (kind: string, namespace?: string): KubernetesObject[] => {
-    const objects = new Map<string, KubernetesObject | null>(reader.list(kind, namespace).map((one) => [keyOf(one), one]));
+    const objects = new Map<string, KubernetesObject | null>(
+      reader.list(kind, namespace).map((one) => [keyOf(one), one]),
+    );
     for (const [key, object] of held) {
       const isAsked = object?.kind === kind && (namespace ?? object.metadata.namespace) === object.metadata.namespace;
       if (isAsked || objects.has(key)) objects.set(key, object);

@@ -13,14 +13,14 @@ import { SetbackError } from '../../../model/steps/setback.ts';
 import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import '../../../words/index.ts';
 import type { Speed } from '../../../model/protocol/playback.ts';
+import { readingMs } from '../../../words/reading-time.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { call, stepperOf } from '../../session/calls.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
+import { preferences } from '../../session/preferences.ts';
 import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
-import { readingMs } from '../../../words/reading-time.ts';
-import { preferences } from '../../session/preferences.ts';
 import { tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
@@ -397,5 +397,8 @@ export function goOnInTime(session: Session): void {
   if (now.auto !== 'stops' || now.phase === 'playing' || now.isBusy || now.problems.length > 0 || isAtEnd(now)) return;
   if (stop?.control ?? (now.phase === 'before' && (stop?.question ?? stop?.goal ?? stop?.tasks))) return;
   const sentence = sentenceOf(now);
-  runner.timer = setTimeout(() => next(session), sentence === undefined ? 0 : readingMs(sentence, preferences.getState().pace));
+  runner.timer = setTimeout(
+    () => next(session),
+    sentence === undefined ? 0 : readingMs(sentence, preferences.getState().pace),
+  );
 }

@@ -21,7 +21,13 @@ export async function record(session: Session, scope: Scope, shown: Focus, optio
   const focus = { ...withoutSwitches(shown), memory: shown.memory && { ...shown.memory, baseline: undefined } };
   const replay = new Replay(openLine, options.signal);
   try {
-    const filming = { view, focus, size: options.size, frameMs: FRAME_MS[options.format], pace: preferences.getState().pace };
+    const filming = {
+      view,
+      focus,
+      size: options.size,
+      frameMs: FRAME_MS[options.format],
+      pace: preferences.getState().pace,
+    };
     return await movieOf(storyFrames(replay, await stepsOf(session, scope, replay), filming), options);
   } finally {
     replay.close();

@@ -2,9 +2,9 @@ import { useEffect, useRef, useState } from 'react';
 import type { Caption } from '../../../../model/cluster.ts';
 import { includes } from '../../../../scene/kit/staging.ts';
 import { say } from '../../../../words/first-words.ts';
+import { readingMs } from '../../../../words/reading-time.ts';
 import { useSession } from '../../../session/context.ts';
 import { useCaptions, useMirror } from '../../../session/selectors.ts';
-import { readingMs } from '../../../../words/reading-time.ts';
 import { newestOf, stillHolds } from './current.ts';
 
 /** Real time from a caption that is overtaken to the next one, so that a burst does not flicker. */
