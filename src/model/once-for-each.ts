@@ -14,7 +14,7 @@ export function onceForEach<Of extends object, Result>(work: (of: Of) => Result)
 
 const MOST_TEXTS = 5_000;
 
-/** The same for a text, of which the latest few thousand are kept. A text that is made anew has to be hashed anew for every lookup. */
+/** The same for a text. All results are forgotten when there are 5,000. A text that is made anew has to be hashed anew for every lookup. */
 /* @__NO_SIDE_EFFECTS__ */
 export function onceForText<Result>(work: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();

@@ -31,7 +31,11 @@ export function answerOf(
     case 'message':
       return cluster.message(query.id) ?? null;
     case 'diagnosis':
-      return { ...diagnosisAsShown(cluster, heldBack, query), typedWriteAt: lastTypedWriteAt(cluster.kernel) };
+      return {
+        // A pod's details read the cluster as it is.
+        ...diagnosisAsShown(cluster, query.pod === undefined ? heldBack : undefined, query),
+        typedWriteAt: lastTypedWriteAt(cluster.kernel),
+      };
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':

@@ -16,7 +16,7 @@ import { viewOf } from '../../model/views/components.ts';
 import type { Watched } from '../../testing/scenes/clusters.ts';
 import { anySituation, bringAbout, momentsOf } from '../../testing/scenes/situations.ts';
 import { shortfallOf } from './shortfall.ts';
-import { verdictOf } from './verdict.ts';
+import { topBarStatusOf } from './top-bar.ts';
 
 function readyPodsOf(state: ClusterState, key: string): number {
   const object = state.object(key) as Pod | undefined;
@@ -39,7 +39,7 @@ function contradictions({ cluster, state }: WatchedCluster, beats: readonly Beat
     const shown = asShown(state, beat.heldBack);
     const read = isHeld ? shown : state;
     const { findings } = diagnosisAsShown(cluster, isHeld ? beat.heldBack : undefined);
-    const { tone } = verdictOf(read, { findings, health: [] });
+    const { tone } = topBarStatusOf(read, { findings, health: [] });
     const found = tone === 'good' && shortfallOf(shown) ? [`all is well, but ${shortfallOf(shown)}`] : [];
     for (const { of, fact } of findings.flatMap(({ symptoms }) => symptoms)) {
       const isCounted = fact.say === 'app-short' || fact.say === 'app-starts' || fact.say === 'app-waits';

@@ -43,8 +43,9 @@ export interface App {
 }
 
 export interface Revision {
-  /** The image's tag, or the revision's number where the images are the same. */
+  /** The image's tag, or the revision's age or number where the tags are the same. */
   readonly tag: string;
+  readonly isImageTag: boolean;
   readonly isOld: boolean;
   readonly pods: readonly Pod[];
   /** How many of them are being deleted. */
@@ -345,21 +346,30 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
     })
     .filter((one) => !one.isOld || one.pods.length > 0);
   if (groups.length < 2) return [];
-  const tags = tagsOf(groups.map(({ number, pods }) => ({ number, template: pods[0] ?? templateOf(workload) })));
-  return groups.map(({ number: _, ...rest }, i) => ({ ...rest, tag: tags[i] as string }));
+  const versions = groups.map(({ number, pods }) => ({ number, template: pods[0] ?? templateOf(workload) }));
+  const tags = tagsOf(versions);
+  const isImageTag = imageTagsOf(versions) !== undefined;
+  return groups.map(({ number: _, ...rest }, i) => ({ ...rest, tag: tags[i] as string, isImageTag }));
 }
 
+type Versions = readonly { readonly number: number; readonly template?: Template }[];
+
 /** What tells some revisions apart: the tag of the first image that differs, or else their age, or their numbers. */
-export function tagsOf(revisions: readonly { readonly number: number; readonly template?: Template }[]): string[] {
+export function tagsOf(revisions: Versions): string[] {
+  const newest = Math.max(...revisions.map(({ number }) => number));
+  return (
+    imageTagsOf(revisions) ??
+    revisions.map(({ number }) =>
+      revisions.length > 2 ? TEXT.version.revision(number) : number === newest ? TEXT.version.new : TEXT.version.old,
+    )
+  );
+}
+
+function imageTagsOf(revisions: Versions): string[] | undefined {
   const images = revisions.map(({ template }) => template?.spec.containers.map(({ image }) => image));
   const changed = images[0]?.findIndex((image, i) => images.some((other) => other?.[i] !== image)) ?? -1;
   const tags = images.map((own) => /:([\w.-]{1,12})$/.exec(own?.[changed] ?? '')?.[1]);
-  const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
-  if (areDistinct) return tags as string[];
-  const newest = Math.max(...revisions.map(({ number }) => number));
-  return revisions.map(({ number }) =>
-    revisions.length > 2 ? TEXT.version.revision(number) : number === newest ? TEXT.version.new : TEXT.version.old,
-  );
+  return !tags.includes(undefined) && new Set(tags).size === tags.length ? (tags as string[]) : undefined;
 }
 
 const podSpecOf = (owner: KubernetesObject): string => JSON.stringify(templateOf(owner)?.spec);

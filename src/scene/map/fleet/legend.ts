@@ -112,13 +112,14 @@ function versionsOf(apps: readonly App[], isFilled: boolean): Entry[] {
   const rolling = apps.find(({ revisions }) => revisions.length > 0);
   if (rolling === undefined) return [];
   const { colour, revisions } = rolling;
-  return revisions.slice(0, 3).map(({ tag, isOld, pods, leaving }) => {
+  return revisions.slice(0, 3).map(({ tag, isImageTag, isOld, pods, leaving }) => {
     const count = pods.length - leaving;
+    const short = `${SHARED.count(count)} × ${tag}`;
     const filled: Look = { layers: [isOld ? [pale(colour), 1, oldOutline(colour)] : [deep(colour), 1]] };
     return {
       look: isFilled ? filled : { pods: [{ colour, isOld }] },
-      words: WORDS.legend.version(count, tag, isOld),
-      short: `${SHARED.count(count)} × ${tag}`,
+      words: isImageTag ? WORDS.legend.version(count, tag, isOld) : short,
+      short,
     };
   });
 }

@@ -50,8 +50,9 @@ function ofRollout({ object, revisions }: App): Situation | undefined {
     revisions.reduce((sum, one) => (one.isOld === isOld ? sum + one.pods.length - one.leaving : sum), 0);
   const target = revisions.find(({ isOld }) => !isOld);
   if (target === undefined || count(true) === 0) return undefined;
+  const { name } = object.metadata;
   return {
-    lead: WORDS.situation.rollout(object.metadata.name, target.tag),
+    lead: target.isImageTag ? WORDS.situation.rollout(name, target.tag) : WORDS.situation.rolloutWithoutTag(name),
     rest: WORDS.situation.versions(count(false), count(true)),
   };
 }

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { TEXT } from '../../../scene/health/text.ts';
-import type { Verdict } from '../../../scene/health/verdict.ts';
+import type { TopBarStatus } from '../../../scene/health/top-bar.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
 import styles from './HealthButton.module.css';
 
 /** How it is: said by icon and words, colour only repeats it. */
-type Tone = Verdict['tone'];
+type Tone = TopBarStatus['tone'];
 
 const ICONS: Readonly<Record<Tone, IconName>> = {
   good: 'well',

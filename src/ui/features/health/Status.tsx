@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { asShown } from '../../../model/pods/as-shown.ts';
-import { type Verdict, verdictOf } from '../../../scene/health/verdict.ts';
+import { type TopBarStatus, topBarStatusOf } from '../../../scene/health/top-bar.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useMirror } from '../../session/selectors.ts';
@@ -17,7 +17,7 @@ export default function Status(): ReactNode {
   // As a string, it renders again only when its words change.
   const verdict = useMirror('frame', (mirror) => {
     const { health, isCrowded } = mirror;
-    return JSON.stringify(verdictOf(asShown(mirror, heldBack), { findings, health, isCrowded }));
+    return JSON.stringify(topBarStatusOf(asShown(mirror, heldBack), { findings, health, isCrowded }));
   });
-  return isKnown && <HealthButton {...(JSON.parse(verdict) as Verdict)} />;
+  return isKnown && <HealthButton {...(JSON.parse(verdict) as TopBarStatus)} />;
 }

@@ -1,4 +1,4 @@
-/** Has the engine work out which changes are to blame for the findings and what becomes of them, for as long as a component shows that. */
+/** Has the engine work out which changes are to blame for the findings and what becomes of them. */
 import { useEffect } from 'react';
 import { type ForecastReport, NO_BLAME } from '../../../model/protocol/blame.ts';
 import { type Prognosis, timeOfOutlook, verdictOfOutlook } from '../../../model/protocol/diagnosis.ts';
@@ -36,7 +36,12 @@ const roundsOf = perSession(
     beganAt: 0,
     repairs: new StandingRepairs((key) => mirror.object(key)),
   }),
-  (session) => session.source.subscribe((event) => event.type === 'forecast' && learn(session, event)),
+  (session) => {
+    session.source.subscribe((event) => event.type === 'forecast' && learn(session, event));
+    diagnosisStore(session).subscribe(({ isSecret }, before) => {
+      if (isSecret && !before.isSecret) beginRound(session, '');
+    });
+  },
 );
 
 /** Those that hold at the shown moment. A large cluster has none, because copying it would hold up the page. */

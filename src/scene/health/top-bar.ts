@@ -7,19 +7,19 @@ import { areUsersFailing, shortfallOf } from './shortfall.ts';
 import { summaryOf } from './summary.ts';
 import { TEXT } from './text.ts';
 
-export interface Verdict {
+export interface TopBarStatus {
   readonly tone: 'good' | 'plain' | 'warn' | 'bad';
   readonly text: string;
 }
 
-interface Examined {
+interface StatusBasis {
   readonly findings: readonly Finding[];
   readonly health: readonly HealthLine[];
   /** It has too many objects to go through them with every frame. */
   readonly isCrowded?: boolean;
 }
 
-const TONES: Readonly<Record<Harm | HealthLine['state'], Verdict['tone']>> = {
+const TONES: Readonly<Record<Harm | HealthLine['state'], TopBarStatus['tone']>> = {
   works: 'good',
   blocked: 'plain',
   starts: 'plain',
@@ -30,14 +30,14 @@ const TONES: Readonly<Record<Harm | HealthLine['state'], Verdict['tone']>> = {
   users: 'bad',
 };
 
-const WORST_FIRST: readonly Verdict['tone'][] = ['bad', 'warn', 'plain'];
+const WORST_FIRST: readonly TopBarStatus['tone'][] = ['bad', 'warn', 'plain'];
 
 /** The worst that is true of the apps or of Kubernetes. `shown` is the cluster as the picture has it. */
-export const verdictOf = (shown: ClusterState, examined: Examined): Verdict =>
+export const topBarStatusOf = (shown: ClusterState, examined: StatusBasis): TopBarStatus =>
   troubleOf(examined) ?? withoutTrouble(shown, examined);
 
 /** Of two troubles that are equally bad, the apps' is the one that users notice. */
-function troubleOf({ findings, health }: Examined): Verdict | undefined {
+function troubleOf({ findings, health }: StatusBasis): TopBarStatus | undefined {
   const app = findings.find(({ symptoms }) => symptoms.length > 0);
   const cluster = summaryOf(health);
   const verdicts = [
@@ -54,7 +54,7 @@ function headlineOf(finding: Finding): string {
 }
 
 /** The shown frame is newer than the findings. */
-function withoutTrouble(shown: ClusterState, { findings, isCrowded }: Examined): Verdict {
+function withoutTrouble(shown: ClusterState, { findings, isCrowded }: StatusBasis): TopBarStatus {
   if (shown.faults.length > 0) return { tone: 'warn', text: TEXT.faults(shown.faults.length) };
   const problems = findings.filter(({ harm }) => harm !== 'starts').length;
   if (problems > 0) return { tone: 'warn', text: TEXT.countOfProblems(problems) };
