@@ -210,11 +210,14 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
     switch (fact.say) {
       case 'control-missing':
         return !has((other) => 'without' in other && (other.without === fact.who || other.say === 'pods-missing'));
-      case 'endpoints-changed':
-        return (
-          fact.to === 0 ||
-          !has((other) => other.say === 'pods-released' && other.leavesService && other.count === fact.left)
-        );
+      case 'endpoints-changed': {
+        // Pods that have left only at first are back.
+        const saysIt = (other: AnswerFact, { isPassing }: Clause): boolean =>
+          other.say === 'pods-released' &&
+          other.leavesService &&
+          (other.count === fact.left || (isPassing === true && other.count === fact.joined));
+        return fact.to === 0 || !has(saysIt);
+      }
       case 'rules-kept':
         return !has(({ say }) => say === 'rules-stale');
       case 'pods-recover':

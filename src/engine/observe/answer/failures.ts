@@ -9,20 +9,13 @@ import type { RequestCause } from '../../../words/facts.ts';
 import { isLookUp } from '../../inputs/users/request.ts';
 import type { Request } from '../../inputs/users/state.ts';
 import { nameOf, rejectingServiceOf } from '../diagnosis/cause.ts';
+import type { Write } from '../happenings/happening.ts';
 import type { Copy, Look } from './look.ts';
 
 /** A request, or a call on its behalf, that has failed by itself and not because a further call has. */
 interface Loss {
   readonly at: number;
   readonly cause: RequestCause | undefined;
-}
-
-/** What matters here of a recorded write. */
-interface Write<T extends KubernetesObject = KubernetesObject> {
-  readonly at: number;
-  readonly object: T;
-  readonly before: T | undefined;
-  readonly after: T | undefined;
 }
 
 /** A cause of so many losses is named without a "mostly". */
