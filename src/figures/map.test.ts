@@ -195,7 +195,7 @@ it('narration uses the words of the author', { tags: 'long' }, () => {
   expect(said).not.toMatch(/kind-worker\b/);
 });
 
-it('an autoscaler at its maximum is not called the desired state', { tags: 'long' }, () => {
+it('an autoscaler at its maximum is not called healthy', { tags: 'long' }, () => {
   const manifest = readFileSync('src/figures/gallery/autoscaler.yaml', 'utf8').replace(
     'maxReplicas: 10',
     'maxReplicas: 2',

@@ -45,7 +45,7 @@ it('settings act on one cluster, and a caption lasts only while it is true', () 
   expect(play(run, { setting: 0, value: 0 }, 1).frame.caption).toMatch(/No scheduler/);
   expect(play(run, { setting: 1, value: 5 }, 5).frame.caption).toBe('Some of 5 wait.');
   expect(play(run, { setting: 0, value: 1 }, 15).frame.caption).toBe('Five run.');
-  expect(play(run, { setting: 1, value: 1 }, 5).frame.caption).toMatch(/desired state/);
+  expect(play(run, { setting: 1, value: 1 }, 5).frame.caption).toMatch(/is healthy/);
 });
 
 it('settings follow what other moves do to the cluster', () => {
@@ -133,8 +133,8 @@ run: [kubectl delete pod $pod, sleep 5, kubectl cordon $node, sleep 5, kubectl u
 captions: { start: Nothing has happened., node cordoned: It is cordoned. }`),
   ).film;
   const cordoned = frames.findIndex(({ caption }) => caption === 'It is cordoned.');
-  expect(frames[cordoned - 1]?.caption).toMatch(/desired state/);
-  expect(frames.at(-1)?.caption).toMatch(/desired state/);
+  expect(frames[cordoned - 1]?.caption).toMatch(/is healthy/);
+  expect(frames.at(-1)?.caption).toMatch(/is healthy/);
 });
 
 it('the check tells a button that needs another from one that never works', { tags: 'long' }, () => {

@@ -138,11 +138,10 @@ export function usersNotes({ sheet, contents }: MapSheet, front: Shopfront | und
   const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
   // The past tense tells a measured share from the expected ones in the rules beside it.
   const measured = isBad && percent > 0 ? TEXT.users.measured(percent) : share;
-  const unknown = front ? TEXT.users.outdated : beforeAnswer;
   const title: Note =
     front && !front.isOutdated
       ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }
-      : { words: users?.isAsking ? unknown : TEXT.users.none, colour: SOFT };
+      : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
   const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const decided = hasRecovered ? TEXT.users.lostEarlier(lost) : TEXT.users.lost(lost);
   const undecided = TEXT.users.lostAndWaiting(lost, waiting);

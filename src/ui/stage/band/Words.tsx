@@ -217,6 +217,8 @@ function Lines({ sentence: { beat, lines: short, numbered }, isComing, isUnderWa
         <span
           key={text}
           data-held={isUnderWay && i > 0}
+          data-quote={text === short[i]?.text ? undefined : ''}
+          title={text === short[i]?.text ? undefined : text}
           data-number={isNumbered ? component && numbered.indexOf(component) + 1 : undefined}
         >
           <Named

@@ -6,9 +6,12 @@ const SHRINKS = [TYPE.xl, TYPE.l, TYPE.m].map((size) => size / TYPE.xl);
 /** The text gets a little smaller rather than touch the edges. */
 const SLIGHT_SHRINKS = SHRINKS.slice(0, 2);
 const MARGINS_PX = 8;
+/** The lines that a quote may be cut to. */
+const QUOTED_LINES = [6, 5, 4, 3, 2, 1];
 
 /**
- * Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it.
+ * Sets `--shrink` on an element to the largest value at which its text fits, if need be in the denser layout that
+ * `data-tight` asks for. If none does, a part with `data-quote` is cut. Otherwise the keyboard can scroll the text.
  * A part with `data-optional` is shown only if it then fits whole, and the one with the lowest number is tried first.
  */
 export function useFit(element: RefObject<HTMLElement | null>): void {
@@ -21,10 +24,21 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
     };
     const hasMargins = (): boolean => heightIn(box) + MARGINS_PX <= box.clientHeight;
     const hasMarginsAt = (shrink: number): boolean => fitsAt(shrink) && hasMargins();
+    const hasMarginsInAnyLayout = (shrink: number): boolean => {
+      if (hasMarginsAt(shrink)) return true;
+      box.toggleAttribute('data-tight', true);
+      return box.toggleAttribute('data-tight', hasMarginsAt(shrink));
+    };
+    const fitsCutTo = (lines: number): boolean => {
+      box.style.setProperty('--quoted-lines', String(lines));
+      return box.querySelector('[data-quote]') !== null && SHRINKS.some(lines > 1 ? hasMarginsAt : fitsAt);
+    };
     const fit = (): void => {
       const optional = optionalIn(box);
       for (const part of optional) part.hidden = true;
-      if (SLIGHT_SHRINKS.some(hasMarginsAt) || SHRINKS.some(fitsAt)) box.removeAttribute('tabindex');
+      box.removeAttribute('data-tight');
+      box.style.removeProperty('--quoted-lines');
+      if (SLIGHT_SHRINKS.some(hasMarginsInAnyLayout) || SHRINKS.some(fitsAt) || QUOTED_LINES.some(fitsCutTo)) box.removeAttribute('tabindex');
       else box.tabIndex = 0;
       for (const part of optional) {
         part.hidden = false;

@@ -15,6 +15,7 @@ import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { MotionCanvas, type Screen } from './canvas.ts';
 import { drawLabel, drawLine, drawMarks } from './shapes.ts';
+import { LingeringWords, requestIn, UNREAD_MS, uncovered } from './words.ts';
 
 /** Something to paint: a message as a dot at a share of its path, or the whole path lit up. */
 interface Stroke {
@@ -28,8 +29,6 @@ const GRID = 64;
 const REACH = 10;
 /** A flight that takes less real time than this cannot be seen, so its wire glows instead. */
 const UNSEEN_MS = 150;
-/** Nobody can read a label that is there for less real time than this, as in a burst of steps. */
-const UNREAD_MS = 350;
 const GLOW_MS = 500;
 /** A glow fades in so many steps, so that busy wires need no new picture at each frame. */
 const GLOW_STEPS = 5;
@@ -47,7 +46,8 @@ export class Painter {
   readonly #glows = new Map<string, { readonly message: MessageView; readonly since: number }>();
   #pathBetween: (from: string, to: string) => Path | undefined = () => undefined;
   #scene: Scene | undefined;
-  #label: { readonly hop: Hop; readonly at: ((share: number) => Label) | undefined } | undefined;
+  #labels = new WeakMap<Hop, ReturnType<typeof labelOf>>();
+  readonly #lingering = new LingeringWords();
   #font: string | undefined;
   #strokes: readonly Stroke[] = [];
   #lastHeard: MessageView | undefined;
@@ -61,7 +61,7 @@ export class Painter {
 
   show(scene: Scene): void {
     this.#scene = scene;
-    this.#label = undefined;
+    this.#labels = new WeakMap();
     this.#pathBetween = pathsIn(scene);
   }
 
@@ -95,22 +95,24 @@ export class Painter {
 
   #collect(wallMs: number): {
     readonly labelled: Stroke[];
-    readonly word: Label | undefined;
+    readonly words: Label[];
     readonly isBlank: boolean;
   } {
     const playback = this.#session.playback.getState();
     const now = virtualNow(playback, wallMs);
-    this.#strokes = [...this.#glowing(wallMs), ...this.#flying(now)];
+    const lingering = this.#lingeringHops(wallMs);
+    const wires = lingering.flatMap(({ messages }) => messages.flatMap((one) => this.#stroke(one, { opacity: 0.5 })));
+    this.#strokes = [...this.#glowing(wallMs), ...wires, ...this.#flying(now)];
     const labelled = this.#labelled();
     // The pointer asks for more than the word on the message says.
-    const word = labelled.length > 0 ? undefined : this.#word(now);
-    return { labelled, word, isBlank: this.#strokes.length + labelled.length === 0 };
+    const words = labelled.length > 0 ? [] : this.#words(lingering, now);
+    return { labelled, words, isBlank: this.#strokes.length + labelled.length === 0 };
   }
 
   /** Paints one frame. True when the next one will look different. */
   paint(screen: Screen, wallMs: number): boolean {
     const playback = this.#session.playback.getState();
-    const { labelled, word, isBlank } = this.#collect(wallMs);
+    const { labelled, words, isBlank } = this.#collect(wallMs);
     if (isBlank && this.#isBlank) return false;
     this.#isBlank = isBlank;
     const lines = this.#strokes.flatMap((stroke) =>
@@ -131,17 +133,18 @@ export class Painter {
     const points = [
       ...lines.flatMap((line) => line.points),
       ...dots.map(({ at }) => at),
-      ...(word ? [word.area, { x: right(word.area), y: bottom(word.area) }] : []),
+      ...words.flatMap(({ area }) => [area, { x: right(area), y: bottom(area) }]),
       ...labels.flatMap(({ at }) => [0, viewWidth].map((x) => ({ x, y: at.y }))),
     ];
-    this.#canvas.paint([lines, marks, labels, word?.area], points, screen, (context) => {
+    this.#canvas.paint([lines, marks, labels, words.map(({ area }) => area)], points, screen, (context) => {
       for (const line of lines) drawLine(context, line.points, line.hue, line.opacity ?? 1);
       drawMarks(context, marks);
       this.#font ??= getComputedStyle(document.body).fontFamily;
-      if (word) drawMarks(context, labelMarks(word), this.#font);
+      drawMarks(context, words.flatMap(labelMarks), this.#font);
       for (const { text, at, hue } of labels) drawLabel(context, text, at, viewWidth, hue);
     });
-    return this.#glows.size > 0 || (playback.rate > 0 && this.#strokes.length > 0);
+    const fades = this.#strokes.some(({ opacity }) => opacity !== undefined);
+    return fades || (playback.rate > 0 && this.#strokes.length > 0);
   }
 
   /** With thousands of pods at real time or faster, every wire is busy all the time, and dots would only flicker. */
@@ -191,24 +194,38 @@ export class Painter {
     if (!this.#showsHops || beat === undefined) return undefined;
     // The clock that runs on between frames could pass over a hop, which takes only a moment of virtual time.
     if (!prefersReducedMotion()) return told?.isShown ? undefined : hopAt(beat.hops, playback.getState().frameNow);
-    const isLit = !answerStore(this.#session).getState().isSaid;
-    return beat.hops?.findLast(
-      ({ messages, isAnswer }) => isLit && !isAnswer && beat.actors.includes(messages[0]?.from ?? ''),
-    );
+    return answerStore(this.#session).getState().isSaid ? undefined : requestIn(beat);
   }
 
-  #word(now: number): Label | undefined {
+  /** Whether the step moves too fast for a label to travel with each of its messages. */
+  get #isQuick(): boolean {
+    const { story, playback } = this.#session;
+    const { told } = story.getState();
     const hop = this.#hop;
-    if (hop === undefined || this.#scene === undefined) return undefined;
-    const { rate } = this.#session.playback.getState();
-    const isStill = prefersReducedMotion();
-    if (
-      !isStill &&
-      (hop.to - hop.from < UNREAD_MS * rate || this.#session.story.getState().told?.burstFrom !== undefined)
-    )
-      return undefined;
-    if (this.#label?.hop !== hop) this.#label = { hop, at: labelOf(hop, this.#scene, this.#pathBetween) };
-    return this.#label.at?.(isStill ? 0.5 : shareOfHop(hop, now));
+    if (!this.#showsHops || prefersReducedMotion() || told?.isShown !== false) return false;
+    const isBrief = hop !== undefined && hop.to - hop.from < UNREAD_MS * playback.getState().rate;
+    return isBrief || told.burstFrom !== undefined;
+  }
+
+  #lingeringHops(wallMs: number): Hop[] {
+    const { story, playback } = this.#session;
+    const { told, beat } = story.getState();
+    const request = beat && this.#isQuick ? requestIn(beat) : undefined;
+    if (told && request && request.from <= playback.getState().frameNow) this.#lingering.add(request, told.story, wallMs);
+    return this.#lingering.hopsAt(told?.story, wallMs);
+  }
+
+  #words(lingering: readonly Hop[], now: number): Label[] {
+    const hop = this.#isQuick ? undefined : this.#hop;
+    const travelling = hop && this.#labelOf(hop, prefersReducedMotion() ? 0.5 : shareOfHop(hop, now));
+    const standing = lingering.flatMap((one) => (one === hop ? [] : this.#labelOf(one, 0.5)));
+    return uncovered([...standing, ...(travelling ?? [])]);
+  }
+
+  #labelOf(hop: Hop, share: number): Label[] {
+    if (this.#scene && !this.#labels.has(hop)) this.#labels.set(hop, labelOf(hop, this.#scene, this.#pathBetween));
+    const label = this.#labels.get(hop)?.(share);
+    return label ? [label] : [];
   }
 
   #glowing(wallMs: number): Stroke[] {
