@@ -7,7 +7,7 @@ import { componentOf } from '../../kernel/types.ts';
 import type { Happening, What } from '../happenings/happening.ts';
 import type { Grouper } from './group.ts';
 import { isScaledBack, revisionOf } from './replicas.ts';
-import { isWorkload, type StoryContext } from './scene.ts';
+import { isWorkload, SERVICE_NAME, type StoryContext } from './scene.ts';
 import type { Topic } from './topic.ts';
 
 /** By what happened; what is missing here is part of what is told anyway. */
@@ -172,8 +172,20 @@ function listTopic(happening: Happening, scene: StoryContext, grouper: Grouper<T
     const isAnswer = !isNew && object !== undefined && object.metadata.deletionTimestamp === undefined;
     if (isAnswer || followsUnready) return 'listed';
   }
-  if (what === 'rules-written' && latest === 'listed')
-    return !isOwn && (ready === 0 || grouper.isOpen('unready')) ? 'rules' : undefined;
+  if (what === 'rules-written' && latest === 'listed') {
+    // kube-proxy may hear of a corrected Service before its endpoints, and first write the old rule once more.
+    const decides = hasRegainedEndpoints(happening, grouper) ? ready > 0 : ready === 0 || grouper.isOpen('unready');
+    return !isOwn && decides ? 'rules' : undefined;
+  }
   if (what === 'rules-written' && happening.wasReady === undefined) return latest === 'unready' ? undefined : latest;
   return isMore ? 'ready' : grouper.latestOf(['leaving', 'crashed']);
+}
+
+/** Whether the Service of a rule had no ready endpoints, and has just been given some. */
+function hasRegainedEndpoints({ key }: Happening, grouper: Grouper<Topic>): boolean {
+  const serviceOf = ({ object }: Happening): string =>
+    `Service/${object?.metadata.namespace}/${object?.metadata.labels?.[SERVICE_NAME]}`;
+  const lists = grouper.incomplete.flatMap(({ topic, list }) => (topic === 'listed' ? list : []));
+  const own = lists.filter((one) => one.what === 'endpoints-listed' && serviceOf(one) === key);
+  return own[0]?.wasReady === 0 && Boolean(own.at(-1)?.ready);
 }

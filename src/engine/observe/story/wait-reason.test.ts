@@ -1,5 +1,7 @@
 /** A wait names the setting that decides it, with the value that the cluster has. */
 import { expect, it } from 'vitest';
+import autoscaler from '../../../examples/autoscaler.yaml?raw';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import type { Lease } from '../../../model/api/generated/types.ts';
 import { settingText } from '../../../scene/kit/wait-text.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
@@ -36,11 +38,13 @@ const waitsOf = (cluster: SimulatedCluster): string[] =>
     wait ? [wait.because, ...wait.settings.map(settingText)].join(' ') : [],
   );
 
-function waitsAfter(line: string, before = empty): string[] {
+function after(line: string, before = empty): SimulatedCluster {
   const cluster = before.fork();
   perform(cluster, { act: 'type', terminal: '1', text: `${line}\n` });
-  return waitsOf(cluster);
+  return cluster;
 }
+
+const waitsAfter = (line: string, before = empty): string[] => waitsOf(after(line, before));
 
 const applying = (manifest: string): string => `kubectl apply -f - <<'END'\n${manifest}\nEND`;
 
@@ -102,4 +106,94 @@ it('a new leader waits for the Lease of the old one', () => {
   const lease = cluster.get('Lease', 'kube-system', 'kube-scheduler') as Lease;
   cluster.startFault({ kind: 'node-power-off', target: lease.spec?.holderIdentity?.split('_')[0] as string });
   expect(waitsOf(cluster)[0]).toBe('lease leaseDurationSeconds: 15');
+});
+
+const job = (spec: object, command: string): string =>
+  JSON.stringify({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'j' },
+    spec: {
+      ...spec,
+      template: {
+        spec: {
+          restartPolicy: 'Never',
+          containers: [{ name: 'j', image: 'busybox', command: ['sh', '-c', command] }],
+        },
+      },
+    },
+  });
+
+function withAutoscaler(behavior: object = {}): SimulatedCluster {
+  const cluster = empty.fork();
+  cluster.apply(metricsServer);
+  cluster.apply(autoscaler.replace('  minReplicas: 1', `$&\n  behavior: ${JSON.stringify(behavior)}`));
+  cluster.advance(90_000);
+  return cluster;
+}
+
+it.each<[string, () => SimulatedCluster]>([
+  [
+    'metrics --horizontal-pod-autoscaler-sync-period=15s',
+    () => {
+      const cluster = withAutoscaler();
+      perform(cluster, { act: 'ask', users: { to: 'Service/default/shop', perSecond: 10 } });
+      return cluster;
+    },
+  ],
+  [
+    'stabilization stabilizationWindowSeconds: 120',
+    () => {
+      const cluster = withAutoscaler({ scaleDown: { stabilizationWindowSeconds: 120 } });
+      cluster.ask({ to: 'Service/default/shop', perSecond: 10 });
+      cluster.advance(45_000);
+      perform(cluster, { act: 'stopAsking' });
+      return cluster;
+    },
+  ],
+  [
+    'unneeded --scale-down-unneeded-time=2m0s',
+    () => {
+      const flags = ['--scale-down-unneeded-time=2m', '--scale-down-delay-after-add=0s'];
+      const cluster = createCluster({ seed: 1, profile: 'cloud', workers: 1, nodeAutoscaler: { flags } });
+      cluster.apply(deployment({ resources: { requests: { cpu: '3' } } }, {}, { replicas: 2 }));
+      cluster.advance(180_000);
+      return after('kubectl scale deploy/web --replicas=1', cluster);
+    },
+  ],
+  [
+    'min-ready minReadySeconds: 35',
+    () => after('kubectl set env deploy/web A=1', running(deployment({}, {}, { minReadySeconds: 35 }))),
+  ],
+  ['job-deadline activeDeadlineSeconds: 70', () => after(applying(job({ activeDeadlineSeconds: 70 }, 'trap exit TERM; sleep 999 & wait')))],
+  ['job-deadline activeDeadlineSeconds: 70 terminationGracePeriodSeconds: 30', () => after(applying(job({ activeDeadlineSeconds: 70 }, 'sleep 999')))],
+  ['job-ttl ttlSecondsAfterFinished: 40', () => after(applying(job({ ttlSecondsAfterFinished: 40 }, 'true')))],
+  [
+    'startup periodSeconds: 5 failureThreshold: 6',
+    () =>
+      after(applying(deployment({ startupProbe: { httpGet: { port: 81 }, periodSeconds: 5, failureThreshold: 6 } }))),
+  ],
+  [
+    'startup initialDelaySeconds: 30 periodSeconds: 10',
+    () => after(applying(deployment({ startupProbe: { httpGet: { port: 80 }, initialDelaySeconds: 30 } }))),
+  ],
+  ['pull', () => after(applying(deployment({ image: 'node', command: ['sleep', '999'] })))],
+  [
+    'pull-back-off',
+    () => {
+      const cluster = empty.fork();
+      cluster.startFault({ kind: 'image-pull-error', forMs: 50_000 });
+      return after(applying(deployment({ image: 'redis' })), cluster);
+    },
+  ],
+  [
+    'renewal --leader-elect-renew-deadline=10s',
+    () => {
+      const cluster = empty.fork();
+      cluster.startFault({ kind: 'component-crash', target: 'apiserver', stay: true });
+      return cluster;
+    },
+  ],
+])('a story names the wait for %s', (wait, begin) => {
+  expect(waitsOf(begin())).toContain(wait);
 });

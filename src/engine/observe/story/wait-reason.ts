@@ -59,9 +59,7 @@ const TIMERS: Readonly<Record<string, Timer>> = {
   'controller/job-controller/wait': {
     reason: (rung) => field('job-back-off', 'backoffLimit', objectOf<Job>('Job', rung)?.spec),
   },
-  'controller/job-controller/deadline': {
-    reason: (rung) => field('job-deadline', 'activeDeadlineSeconds', objectOf<Job>('Job', rung)?.spec),
-  },
+  'controller/job-controller/deadline': { reason: jobDeadline },
   'workqueue/ttl-after-finished-controller': {
     reason: (rung) => field('job-ttl', 'ttlSecondsAfterFinished', objectOf<Job>('Job', rung)?.spec),
   },
@@ -151,6 +149,15 @@ function toleration(rung: Rung): WaitReason | undefined {
   const evicting = taints.filter(({ effect }) => effect === 'NoExecute');
   const ms = pod === undefined ? 0 : tolerationMs(pod, evicting);
   return reason('toleration', { tolerationSeconds: Number.isFinite(ms) && ms / 1000 });
+}
+
+/** A Job fails only when its pods have stopped, so one that ignores SIGTERM adds its grace period to the wait. */
+function jobDeadline(rung: Rung): WaitReason | undefined {
+  const { activeDeadlineSeconds, template } = objectOf<Job>('Job', rung)?.spec ?? {};
+  const grace = template?.spec?.terminationGracePeriodSeconds ?? 0;
+  const hasUsedGrace = rung.happening.at - rung.timer.dueAt >= grace * 1000;
+  if (!activeDeadlineSeconds) return undefined;
+  return reason('job-deadline', { activeDeadlineSeconds, terminationGracePeriodSeconds: hasUsedGrace && grace });
 }
 
 function election({ happening: { what, before, object } }: Rung): WaitReason | undefined {
