@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { lowerBar } from './bars.ts';
 import { findings } from './findings.ts';
 import { asReturning } from './free-play.ts';
-import { button } from './locators.ts';
+import { button, commandLine } from './locators.ts';
 import { test } from './own-server.ts';
 import { isShortened } from './shortened.ts';
 import { like, pattern, say } from './words.ts';
@@ -100,7 +100,7 @@ for (const view of ['machines', 'idea/cluster'])
   });
 
 test(
-  "a student's phone shows the node whose plug the teacher pulls, and the teacher's answer",
+  "a student's phone shows the node whose plug the teacher pulls, the countdown and the teacher's answer",
   { tag: '@long' },
   async ({ page: wall, context, own }, info) => {
     await wall.goto(`${own.url}index.html?seed=1&shop&view=architecture`);
@@ -121,6 +121,15 @@ test(
     await expect(plate).toHaveAccessibleName(pattern`${say('scene.node.noPower')}`);
     await expect(plate).toBeInViewport({ ratio: 0.99 });
     await student.screenshot({ path: info.outputPath('student.png') });
+
+    // Somebody who is typing keeps the wait from being skipped.
+    await commandLine(wall).fill('kubectl get');
+    await expect(student.getByRole('timer')).toContainText(/^4:/, { timeout: 90_000 });
+    await expect(student.locator('[data-sentence]')).toContainText('tolerationSeconds: 300');
+    await student.screenshot({ path: info.outputPath('countdown.png') });
+    await commandLine(wall).blur();
+    await wall.keyboard.press('End');
+    await expect(student.getByRole('timer')).toBeHidden();
 
     const headline = await wall.locator('[data-answer] > :first-child').innerText({ timeout: 90_000 });
     await expect(student.locator('[data-answer]')).toContainText(headline);

@@ -407,8 +407,8 @@ export class Host {
     const { story } = this.player;
     if (history === undefined || ((to === 'next' || to === 'onward') && this.bridgeClients.haveTime)) return;
     if (to === 'onward') {
-      // The page's timer may have run out just as a burst began, and it runs during a countdown too.
-      if (!story.isInBurst && !this.player.isCountingDown) this.player.goOn(history, 1, isStill);
+      // The page's timer may have run out just as the story went on, and it runs during a countdown too.
+      if (!story.isGoingOn && !this.player.isCountingDown) this.player.goOn(history, 1, isStill);
       return;
     }
     if (to === 'skip') {

@@ -74,6 +74,17 @@ it('Skip runs the countdown down, and a second one skips nothing', () => {
   expect([reader.countdown, reader.step]).toEqual([undefined, 'pods-given-up']);
 });
 
+it.each([
+  [{ type: 'runUntilIdle' }, 'pods-ready'],
+  [{ type: 'beat', to: 'skip' }, 'pods-given-up'],
+] as const)('the page’s timer does not bring the countdown back just after %j', (message, step) => {
+  const reader = new Reader().act(PLUG).readOn();
+  reader.send(message);
+  reader.send({ type: 'beat', to: 'onward' });
+  reader.pass(10_000);
+  expect([reader.countdown, reader.step]).toEqual([undefined, step]);
+});
+
 it('a pause stops the countdown, and going forward shortens it', () => {
   const reader = new Reader().act(PLUG).readOn();
   const { countdown } = reader;

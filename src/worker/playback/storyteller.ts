@@ -288,6 +288,11 @@ export class Storyteller {
     return this.motion !== undefined;
   }
 
+  /** Whether a step has been asked for, and is not shown yet. */
+  get isGoingOn(): boolean {
+    return this.wanted > 0 || this.isMoving || this.isInBurst;
+  }
+
   /** Whether nothing is left to tell. */
   get isTold(): boolean {
     return this.line === undefined || (this.line.isWhole && this.place >= this.line.beats.length - 1);

@@ -94,15 +94,18 @@ it('names both apps of a failing call, and counts its failures only beside a ste
   expect(watch.beside(stepAbout('api'))?.unanswered).toBeGreaterThan(0);
 });
 
-it.each(['gist', 'parts'] as const)('no step says that connections are refused after a selector is corrected: %s', (telling) => {
-  const cluster = createCluster({ seed: 1 });
-  cluster.run('kubectl create deploy web --image=nginx --replicas=2');
-  cluster.run('kubectl expose deploy web --port=80 --type=NodePort --selector=app=webs');
-  cluster.advance(20_000);
-  cluster.ask({ to: 'Service/default/web', perSecond: 10 });
-  cluster.advance(5_000);
-  perform(cluster, { act: 'type', terminal: '1', text: 'kubectl set selector svc web app=web\n' });
-  const story = lookAhead(cluster, telling).beats.map(wordsOf).join('\n');
-  expect(story).toContain('Connections to web now go to one of the 2 ready pods.');
-  expect(story).not.toContain('refused');
-});
+it.each(['gist', 'parts'] as const)(
+  'no step says that connections are refused after a selector is corrected: %s',
+  (telling) => {
+    const cluster = createCluster({ seed: 1 });
+    cluster.run('kubectl create deploy web --image=nginx --replicas=2');
+    cluster.run('kubectl expose deploy web --port=80 --type=NodePort --selector=app=webs');
+    cluster.advance(20_000);
+    cluster.ask({ to: 'Service/default/web', perSecond: 10 });
+    cluster.advance(5_000);
+    perform(cluster, { act: 'type', terminal: '1', text: 'kubectl set selector svc web app=web\n' });
+    const story = lookAhead(cluster, telling).beats.map(wordsOf).join('\n');
+    expect(story).toContain('Connections to web now go to one of the 2 ready pods.');
+    expect(story).not.toContain('refused');
+  },
+);

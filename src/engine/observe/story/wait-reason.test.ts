@@ -1,8 +1,8 @@
 /** A wait names the setting that decides it, with the value that the cluster has. */
 import { expect, it } from 'vitest';
 import autoscaler from '../../../examples/autoscaler.yaml?raw';
-import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import type { Lease } from '../../../model/api/generated/types.ts';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import { settingText } from '../../../scene/kit/wait-text.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
 import { perform } from '../../inputs/acts/acts.ts';
@@ -165,8 +165,14 @@ it.each<[string, () => SimulatedCluster]>([
     'min-ready minReadySeconds: 35',
     () => after('kubectl set env deploy/web A=1', running(deployment({}, {}, { minReadySeconds: 35 }))),
   ],
-  ['job-deadline activeDeadlineSeconds: 70', () => after(applying(job({ activeDeadlineSeconds: 70 }, 'trap exit TERM; sleep 999 & wait')))],
-  ['job-deadline activeDeadlineSeconds: 70 terminationGracePeriodSeconds: 30', () => after(applying(job({ activeDeadlineSeconds: 70 }, 'sleep 999')))],
+  [
+    'job-deadline activeDeadlineSeconds: 70',
+    () => after(applying(job({ activeDeadlineSeconds: 70 }, 'trap exit TERM; sleep 999 & wait'))),
+  ],
+  [
+    'job-deadline activeDeadlineSeconds: 70 terminationGracePeriodSeconds: 30',
+    () => after(applying(job({ activeDeadlineSeconds: 70 }, 'sleep 999'))),
+  ],
   ['job-ttl ttlSecondsAfterFinished: 40', () => after(applying(job({ ttlSecondsAfterFinished: 40 }, 'true')))],
   [
     'startup periodSeconds: 5 failureThreshold: 6',

@@ -38,7 +38,8 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
       for (const part of optional) part.hidden = true;
       box.removeAttribute('data-tight');
       box.style.removeProperty('--quoted-lines');
-      if (SLIGHT_SHRINKS.some(hasMarginsInAnyLayout) || SHRINKS.some(fitsAt) || QUOTED_LINES.some(fitsCutTo)) box.removeAttribute('tabindex');
+      if (SLIGHT_SHRINKS.some(hasMarginsInAnyLayout) || SHRINKS.some(fitsAt) || QUOTED_LINES.some(fitsCutTo))
+        box.removeAttribute('tabindex');
       else box.tabIndex = 0;
       for (const part of optional) {
         part.hidden = false;

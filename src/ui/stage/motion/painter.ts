@@ -211,7 +211,8 @@ export class Painter {
     const { story, playback } = this.#session;
     const { told, beat } = story.getState();
     const request = beat && this.#isQuick ? requestIn(beat) : undefined;
-    if (told && request && request.from <= playback.getState().frameNow) this.#lingering.add(request, told.story, wallMs);
+    if (told && request && request.from <= playback.getState().frameNow)
+      this.#lingering.add(request, told.story, wallMs);
     return this.#lingering.hopsAt(told?.story, wallMs);
   }
 
