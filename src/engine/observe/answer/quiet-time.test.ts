@@ -5,6 +5,7 @@ import type { Answer } from '../../../model/protocol/answer.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import { RequestRunner } from '../../inputs/users/request-runner.ts';
 import { answerOf, type Step } from './answer.ts';
+import type { Copy } from './look.ts';
 import { prepared } from './test-clusters.ts';
 
 const shopAfter = (...given: string[]): SimulatedCluster =>
@@ -13,7 +14,7 @@ const shopAfter = (...given: string[]): SimulatedCluster =>
 /** The answer, and how many requests the users have finished in all copies together. */
 function answered(cluster: SimulatedCluster, ...steps: Step[]): Answer & { requests: number } {
   const finish = vi.spyOn(RequestRunner.prototype, 'finish');
-  const work = answerOf(cluster.fork(), steps);
+  const work = answerOf(cluster.fork() as unknown as Copy, steps);
   let step = work.next();
   while (!step.done) step = work.next();
   const requests = finish.mock.calls.length;
@@ -45,7 +46,7 @@ it('a finding that stays as it is costs no requests in the copy without the chan
   const scale = 'kubectl scale deployment web --replicas=4';
   const healthy = answered(shopAfter('kubectl get pods'), scale);
   const cluster = shopAfter('kubectl create service clusterip ghost --tcp=80');
-  expect(cluster.examine().findings).toHaveLength(1);
+  expect(cluster.diagnose({ forecast: false })).toHaveLength(1);
   expect(answered(cluster, scale).requests).toBeLessThan(1.2 * healthy.requests);
 });
 
