@@ -4,6 +4,7 @@ import { groupBy } from '../../../model/lists.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { Colour } from '../../kit/scene.ts';
+import { shortPodName } from '../../kit/sheet/pods.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Contents } from './index.ts';
 import type { Owner } from './owners.ts';
@@ -24,6 +25,8 @@ export interface ApiRecord {
   /** It stands for a ReplicaSet or a Job. It has no sign. */
   readonly isOwner?: boolean;
   readonly colour?: Colour;
+  /** The hue of the empty tile before a pod that has no node. */
+  readonly tile?: Colour;
 }
 
 export interface Status extends Pick<ApiRecord, 'state' | 'share'> {
@@ -75,6 +78,21 @@ export function* podCounts(id: string, pods: readonly ShownPod[]): Generator<Api
   };
   if (eviction) for (const detail of ['words', 'trouble'] as const) yield (listings[detail]() ?? []).map(withNoun);
   for (const detail of ['words', 'trouble', 'counts'] as const) yield listings[detail]() ?? [];
+}
+
+/** Pods without an owner are not alike, so each of those that have no node is named, unless its row is. */
+export function* barePodRecords(id: string, pods: readonly ShownPod[], isNamed: boolean): Generator<ApiRecord[]> {
+  const each = (wordsOf: (name: string, word: string) => string): ApiRecord[] =>
+    pods.map((pod) => {
+      const { word, state } = podStatusOf(pod);
+      const words = isNamed ? word : wordsOf(shortPodName(pod.key), word);
+      return { id: `record/${pod.key}`, words, state, keys: [pod.key], tile: pod.tile.colour };
+    });
+  if (areFew(pods)) {
+    yield each((name, word) => `${name}: ${word}`);
+    yield each((name) => name);
+  }
+  yield* podCounts(id, pods);
 }
 
 export const ownerRecord = ({ id, keys, names, colour }: Owner, form: 0 | 1 | 2): ApiRecord => ({

@@ -7,6 +7,7 @@ import { podState } from '../../../model/pods/pod-status.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
+import type { ProbeView } from '../../../model/views/kubelet.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { Evictions } from '../../kit/evictions.ts';
 import { clamp } from '../../kit/geometry.ts';
@@ -40,6 +41,9 @@ const silenceFor = (seconds: number, most: number): Silence => ({
 const MOST_ASKED = 12;
 const NOT_READY_TAINTS = ['node.kubernetes.io/unreachable', 'node.kubernetes.io/not-ready'];
 const DEFAULT_PROBE_SECONDS = 10;
+const DEFAULT_FAILURE_THRESHOLD = 3;
+/** Most programs stop well within this time, and a countdown to SIGKILL would foretell what never happens to them. */
+const LINGERS_AFTER_MS = 3_000;
 
 export class Waits {
   readonly #sheet: Sheet;
@@ -117,9 +121,10 @@ export class Waits {
       // Only a kubelet that has heard of the deletion counts down, and only for containers that still run.
       const { containers = [] } = kubelet.pods.find((one) => one.key === key) ?? {};
       const runs = kubelet.pods.length < kubelet.podCount || containers.some((one) => /running/i.test(one.state));
-      return killAt > state.now && runs && !isCutOff(state, spec.nodeName)
-        ? this.#until('stop', killAt, 1000 * (metadata.deletionGracePeriodSeconds ?? 30))
-        : undefined;
+      if (killAt <= state.now || !runs || isCutOff(state, spec.nodeName)) return undefined;
+      const graceMs = 1000 * (metadata.deletionGracePeriodSeconds ?? 30);
+      const wait = this.#until('stop', killAt, graceMs);
+      return state.now - (killAt - graceMs) > LINGERS_AFTER_MS ? wait : { ...wait, words: 'Terminating', short: '' };
     }
     const pull = kubelet.pulls.find((one) => one.pod === key && one.totalBytes > 0);
     if (pull) return { words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
@@ -144,10 +149,7 @@ export class Waits {
     return backOff && this.#until('back-off', backOff.endsAt, backOff.delayMs);
   }
 
-  #nextProbe(
-    { spec, status }: Pod,
-    { container, type, probedAt, last }: { container: string; type: string; probedAt: number; last: string },
-  ): Wait | undefined {
+  #nextProbe({ spec, status }: Pod, { container, type, probedAt, last, run }: ProbeView): Wait | undefined {
     const own = spec.containers.find(({ name }) => name === container);
     const probe = type === 'startup' ? own?.startupProbe : own?.readinessProbe;
     const running = status?.containerStatuses?.find(({ name }) => name === container)?.state?.running;
@@ -158,7 +160,13 @@ export class Waits {
     if (startedAt + delayMs > now) return this.#until('probe', startedAt + delayMs, delayMs);
     const periodMs = 1000 * (probe.periodSeconds ?? DEFAULT_PROBE_SECONDS);
     const since = last === '' ? startedAt : probedAt;
-    return { words: TEXT.waits.forProbe, short: '', share: ((now - since) % periodMs) / periodMs };
+    // A program that is still starting may miss a few probes.
+    const fails = last === 'failure' && run >= (probe.failureThreshold ?? DEFAULT_FAILURE_THRESHOLD);
+    return {
+      words: fails ? TEXT.waits.failsProbe : TEXT.waits.forProbe,
+      short: '',
+      share: ((now - since) % periodMs) / periodMs,
+    };
   }
 
   #until(of: 'eviction' | 'back-off' | 'probe' | 'stop' | 'run', at: number, wholeMs: number): Wait {

@@ -45,14 +45,16 @@ function stateOf(map: MapDrawing, pod: ShownPod): Note | undefined {
 const linesIn = ({ height }: Rect): number => Math.max(1, Math.floor(height / PITCH));
 
 /** If one pod's state does not fit below it, the worst state of all takes the last line of the whole cell. */
-export function addCaptions(
-  map: MapDrawing,
-  row: PlacedRow,
-  { column, items, summary }: Cell,
-  withKind: boolean,
-): void {
+export function addCaptions(map: MapDrawing, row: PlacedRow, cell: Cell, withKind: boolean): void {
+  const { column, summary } = cell;
   const sign = thinSignOf(map, row);
-  if (sign?.instead && sign.column === column && hasSign(map, row, sign.bar)) return;
+  const { instead, beside } = sign?.column === column && hasSign(map, row, sign.bar) ? sign : {};
+  if (instead) return;
+  const items = cell.items.map((item) =>
+    beside && item.caption
+      ? { ...item, caption: { ...item.caption, width: Math.min(item.caption.width, beside.x - GAP - item.caption.x) } }
+      : item,
+  );
   const states = items.map(({ pods }) => stateOf(map, pods[0]));
   const isCramped = items.some(({ caption }, i) => {
     const state = states[i];

@@ -178,14 +178,22 @@ function besideOwners(map: MapDrawing, row: PlacedRow, owners: readonly Owner[],
   };
 }
 
-const leastNameWidth = (row: PlacedRow, line: Rect): number => Math.min(widthOf(titleOf(row)[1], true), line.width / 2);
+/** A name may be cut, but the words for pods without an owner have a short form. */
+function nameWithin(row: PlacedRow, width: number): string {
+  const [, name] = titleOf(row);
+  return name === TEXT.barePods && widthOf(name, true) > width ? TEXT.barePodsShort : name;
+}
+
+const leastNameWidth = (row: PlacedRow, line: Rect): number =>
+  Math.min(widthOf(nameWithin(row, 0), true), line.width / 2);
 
 /** It leaves room for the short form of what follows it. */
 function nameOf(row: PlacedRow, lines: Lines, following: Note, isBrief: boolean): Drawing {
-  const [kind, name] = titleOf(row);
+  const [kind] = titleOf(row);
   const { name: line, status, isShared } = lines;
   const kept = Math.min(noteWidth({ ...following, words: following.short ?? '' }, MOST_KEPT), 0.4 * line.width);
   const room = isShared ? right(status) - kept - GAP - line.x : line.width;
+  const name = nameWithin(row, room);
   return named(leftOf(line), isBrief ? '' : kind, name, {
     colour: row.stepsBack ? SOFT : INK,
     kindColour: row.stepsBack ? FAINT : SOFT,

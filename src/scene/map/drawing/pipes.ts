@@ -197,7 +197,8 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): SignRoom {
   const [first, second] = layout.columns;
   const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
   if (first === undefined) return { room: strip, x: centre(strip).x };
-  const { column: free, instead } = (bar.isThin && thinSignOf(map, row)) || {};
+  const { column: free, instead, beside } = (bar.isThin && thinSignOf(map, row)) || {};
+  if (beside) return { room: { ...strip, x: beside.x, width: beside.width }, x: right(beside) };
   if (instead && free) {
     const x = right(instead.area) + px(SPACE[1]);
     return { room: rect(x, strip.y, right(free.area) - px(1) - x, 30), x };

@@ -40,7 +40,7 @@ export function nameOf(
   width: number,
   withKind: boolean,
 ): PodName | undefined {
-  const forms = formsOf(map, row, pod, withKind);
+  const forms = formsOf(map, row, pod, withKind).slice(leastShortening(map, row, withKind));
   // All pods of a row get the same form, whichever letters they have drawn.
   const ends = row.shown.slice(0, MOST_COMPARED).map(({ key }) => shortPodName(key).slice(1));
   const end = shortPodName(pod.key).slice(1);
@@ -54,23 +54,40 @@ export function nameOf(
   );
 }
 
-/** With the version after it, if that fits. */
+const hasWholeNames = ({ sheet, contents }: MapDrawing, row: PlacedRow): boolean =>
+  contents.parts.has('full-names') && !row.isThin && sheet.choice('names') !== 'plain';
+
+/** How many forms the whole names of a row skip, so that all are as short as the most cramped one has to be. */
+function leastShortening(map: MapDrawing, row: PlacedRow, withKind: boolean): number {
+  if (!hasWholeNames(map, row)) return 0;
+  const items = (map.cells.get(row.id) ?? []).flatMap((cell) => cell.items).slice(0, MOST_COMPARED);
+  const skipped = items.map(({ pods: [pod], caption, isCount }) =>
+    caption && !isCount ? formsOf(map, row, pod, withKind).findIndex((one) => widthOfName(one) <= caption.width) : 0,
+  );
+  return Math.max(0, ...skipped);
+}
+
+/** With the version after it, if that fits. The version matters more than the end of the pod's name. */
 export function withVersion(name: PodName, version: string | undefined, width: number): PodName {
-  const longer = { ...name, after: version };
-  return version !== undefined && widthOfName(longer) <= width ? longer : name;
+  if (version === undefined) return name;
+  const endings = name.after ? [`${name.after} · ${version}`, version] : [version];
+  return endings.map((after) => ({ ...name, after })).find((one) => widthOfName(one) <= width) ?? name;
 }
 
 function formsOf({ sheet, contents }: MapDrawing, row: PlacedRow, pod: ShownPod, withKind: boolean): PodName[] {
   const [, workload] = titleOf(row);
-  if (row.isThin && row.type !== 'bare-pods') return [{ own: workload }];
-  if (contents.parts.has('full-names') || sheet.choice('names') === 'plain')
-    return namesOf(sheet, contents.parts, pod).map((own) => ({
-      before: withKind ? 'Pod' : undefined,
-      own,
-      isPlain: true,
-    }));
   const short = shortPodName(pod.key);
   const own = short.replace(/^…/, '');
+  if (row.isThin && row.type !== 'bare-pods') {
+    const isAmongFew = roomAround(sheet.focus).isSteady && contents.plannedRows <= FEW_ROWS && own !== short;
+    return isAmongFew ? [{ own: workload, after: own }, { own: workload }] : [{ own: workload }];
+  }
+  if (contents.parts.has('full-names') || sheet.choice('names') === 'plain')
+    return namesOf(sheet, contents.parts, pod).map((name) => ({
+      before: withKind ? 'Pod' : undefined,
+      own: name,
+      isPlain: true,
+    }));
   const alone = [{ before: 'Pod', own }, { own }];
   // Among several rows, the workload's name says more than the word "Pod".
   const isAmongOthers = contents.plannedRows > 1 && own !== short && row.type === 'owner';

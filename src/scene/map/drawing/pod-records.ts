@@ -9,7 +9,7 @@ import type { ShownRow } from '../contents/index.ts';
 import { titleOf } from '../contents/notes.ts';
 import type { Owner } from '../contents/owners.ts';
 import { countOf, type ShownPod } from '../contents/pod-looks.ts';
-import { type ApiRecord, ownerRecord, podCounts, podRecords } from '../contents/records.ts';
+import { type ApiRecord, barePodRecords, ownerRecord, podCounts, podRecords } from '../contents/records.ts';
 import type { Row } from '../contents/rows.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD } from '../measures.ts';
@@ -28,7 +28,9 @@ export function addPodRecords(
   isPlain = false,
 ): number {
   const matters = ({ key }: ShownPod): boolean => map.contents.roles.concerns(key);
-  const listings = isPlain ? podCounts(row.id, pods) : podRecords(row.id, inNodeOrder(map, pods), matters);
+  const inWords =
+    row.type === 'bare-pods' ? barePodRecords(row.id, pods, row.apps.length === 1) : podCounts(row.id, pods);
+  const listings = isPlain ? inWords : podRecords(row.id, inNodeOrder(map, pods), matters);
   return addRecords(map, listings, room, {
     stepsBack: row.stepsBack,
     align,

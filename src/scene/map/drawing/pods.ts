@@ -2,7 +2,7 @@
 
 import { keyIn } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, deepOf, FAINT, INK, inkOf, mix, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
-import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
 import { doing, remove } from '../../kit/sheet/acts.ts';
 import { MANILA, washed } from '../../kit/sheet/colours.ts';
@@ -68,17 +68,20 @@ export function addPods(map: MapDrawing): void {
 
 export function addItem(map: MapSheet, row: Omit<ShownRow, 'bars' | 'chips'>, item: Item): void {
   const { sheet, contents } = map;
-  const { id, pods, area, isCount } = item;
+  const { id, pods, area, isCount, caption } = item;
   const [first] = pods;
   const { key, pod, word } = first;
   const isNamed = pods.some((one) => contents.roles.isSubject(one.key));
   const look = { ...first.tile, colour: hueIn(row, first.tile.colour) };
   const wait = waitOn(map, first);
+  // The ring keeps closer to a pod whose name stands right below it.
+  const toName = caption && caption.y >= bottom(area) ? caption.y - bottom(area) : Infinity;
+  const reach = clamp(toName - 1, 2, 5);
   const drawing = [
     // A failing pod stands out by itself.
     isNamed &&
       look.state !== 'failing' &&
-      ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
+      ornament(box(inset(area, -reach), { radius: area.height * 0.26 + reach, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
     !isCount &&
       area.width >= LEAST.restarts &&

@@ -20,6 +20,7 @@ import type { Colour, Paint } from '../../kit/scene.ts';
 import { WARN_SURFACE } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, type Drawing, glyph } from '../../kit/sheet/marks.ts';
+import { tileBody } from '../../kit/sheet/pods.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
 import { px } from '../../kit/sheet/units.ts';
@@ -43,6 +44,7 @@ const INDENT = 33;
 const MARGIN = px(SPACE[2]) + 1;
 /** The room for a sign at the end of a line of the table. */
 export const SIGN = px(20);
+const TILE = px(16);
 /** The room for an arrow from an owner to what it owns. */
 export const ARROW = OWNED.indent;
 
@@ -118,7 +120,10 @@ function inWords(records: readonly ApiRecord[], room: Rect): PlacedRecord[] {
   return records
     .toSorted((one, other) => Number(isLoud(one)) - Number(isLoud(other)))
     .map((record) => {
-      const width = widthOf(record.words, isLoud(record)) + (hasPlainSign(record) ? SIGN : 0);
+      const width =
+        widthOf(record.words, isLoud(record)) +
+        (hasPlainSign(record) ? SIGN : 0) +
+        (record.tile ? TILE + px(SPACE[1]) : 0);
       const area = { ...room, x, width };
       x += width + px(SPACE[3]);
       return { ...record, area, tagWidth: 0 };
@@ -188,6 +193,7 @@ function plainShape(record: PlacedRecord, { ink, accent }: Tone): Drawing {
   const sign = hasPlainSign(record) && area.width >= SIGN + widthOf(words, isBold) - 1 ? SIGN : 0;
   const style = { width: area.width - sign + 1, align: 'end', isName: true, isBold } as const;
   return [
+    record.tile !== undefined && tileBody(point(area.x + TILE / 2, y), TILE, 'pending', record.tile),
     text(point(right(area) - sign, y), words, { ...style, colour: ink === INK ? SOFT : ink }),
     sign > 0 && signOf(record, point(right(area) - px(7), y), accent),
   ];

@@ -14,7 +14,7 @@ import { countOf } from '../contents/pod-looks.ts';
 import type { Item } from '../layout/cells.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
-import { TARGET, widthOf } from '../measures.ts';
+import { GAP, TARGET, widthOf } from '../measures.ts';
 import { isUncomposed } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
@@ -29,6 +29,8 @@ interface ThinSign {
   readonly column: PlacedColumn;
   /** The pod whose name it replaces. */
   readonly instead?: Item;
+  /** Its room after the name of that node's pod, which ends before it. */
+  readonly beside?: Rect;
 }
 
 /** It has no ready endpoint, and a call to it fails or would fail. */
@@ -51,6 +53,8 @@ export function isBroken(map: MapDrawing, row: PlacedRow, bar: PlacedBar): boole
 const LEAST_FOR_CUT = 110;
 const AROUND_NAME = px(21);
 
+const isQuiet = ({ pods }: Item): boolean => pods.every((pod) => !pod.word && !pod.wait && !pod.eviction);
+
 /** A broken Service gets a free node, or else the room beside a pod that has nothing to report. */
 function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
   const bar = row.bars.find((one) => one.isThin && isBroken(map, row, one));
@@ -60,9 +64,13 @@ function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
     const { items = [] } = taken.find((cell) => cell.column === column) ?? {};
     const instead = items.at(-1);
     if (instead === undefined) return { bar, column, width: column.area.width };
-    const isQuiet = items.every(({ pods }) => pods.every((pod) => !pod.word && !pod.wait && !pod.eviction));
     const isOneLine = items.every(({ area }) => area.y === instead.area.y);
-    return { bar, column, instead, width: isQuiet && isOneLine ? right(column.area) - right(instead.area) : 0 };
+    return {
+      bar,
+      column,
+      instead,
+      width: items.every(isQuiet) && isOneLine ? right(column.area) - right(instead.area) : 0,
+    };
   };
   const [widest] = map.layout.columns.map(roomIn).sort((one, other) => Math.round(other.width - one.width));
   const least = Math.min(LEAST_FOR_CUT, widthOf(bar.service.metadata.name, true) + AROUND_NAME);
@@ -70,8 +78,8 @@ function signOfBroken(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
 }
 
 /**
- * A Service that has no line of its own puts its sign on a node that has none of the row's pods. Among many rows, or of
- * several Services, only that of the users does, unless one is broken.
+ * A Service that has no line of its own puts its sign on a node that has none of the row's pods, or else after a pod's
+ * name. Among many rows, or of several Services, only that of the users does, unless one is broken.
  */
 export function thinSignOf(map: MapDrawing, row: PlacedRow): ThinSign | undefined {
   const { sheet, contents, layout, cells } = map;
@@ -82,12 +90,33 @@ export function thinSignOf(map: MapDrawing, row: PlacedRow): ThinSign | undefine
   const bar = entered ?? (layout.rows.length <= MOST_ROOMY && row.bars.length === 1 ? row.bars[0] : undefined);
   const taken = (cells.get(row.id) ?? []).filter(({ items }) => items.length > 0).map(({ column }) => column);
   if (!bar?.isThin || taken.length === 0) return undefined;
+  // Named only in a later one of its rows, it would seem to lead to that row's pods alone.
+  const first = layout.rows.find(({ bars }) => bars.some(({ id }) => id === bar.key));
+  const isUnnamed = (one: PlacedRow): boolean => tabsOf(map, one).some(({ id }) => id === bar.key);
+  if (!entered && first && first.id !== row.id && isUnnamed(first)) return undefined;
   const least = LEAST_FOR_SIGN[row.isStrung ? 'strung' : 'lesson'];
   const landing = entered && layout.top.landings[0]?.column;
   const column = [...layout.columns.filter((one) => one === landing), ...layout.columns].find(
     (one) => !taken.includes(one) && one.area.width >= least,
   );
-  return column && { bar, column };
+  if (column) return { bar, column };
+  return row.isStrung && !entered && roomAround(sheet.focus).isSteady ? signAfterName(map, row, bar) : undefined;
+}
+
+/** After the first pod that is alone on its node, has nothing to report, and leaves room for both names. */
+function signAfterName({ cells, contents }: MapDrawing, row: PlacedRow, bar: PlacedBar): ThinSign | undefined {
+  const width = widthOf('Service ') + widthOf(bar.service.metadata.name, true) + AROUND_NAME;
+  const forName = widthOf(`${titleOf(row)[1]} mmmmm`, true) + GAP;
+  const all = cells.get(row.id) ?? [];
+  for (const [i, { column, items }] of all.entries()) {
+    const [item, other] = items;
+    if (!item?.caption || other || !isQuiet(item) || item.caption.x < right(item.area)) continue;
+    // It may reach to the next node's pods, unless calls run down before those.
+    const next = contents.calls.length === 0 ? all[i + 1]?.items[0] : undefined;
+    const x = (next ? next.area.x - 2 * GAP : right(item.caption)) - width;
+    if (x >= item.caption.x + forName) return { bar, column, beside: { ...item.caption, x, width } };
+  }
+  return undefined;
 }
 
 /** Otherwise such a Service is a tab before its row's name. */
