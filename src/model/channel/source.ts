@@ -8,7 +8,7 @@ import type { DetourOrder, DetourStart } from '../protocol/detour.ts';
 import type { Forward } from '../protocol/forward.ts';
 import type { LeaderPosition } from '../protocol/lead.ts';
 import type { FramePosition, HistoryView, Playback, Progress, Speed, Start } from '../protocol/playback.ts';
-import type { Beat, BeatWanted, Telling } from '../protocol/story.ts';
+import type { Beat, BeatWanted, Kept, Telling } from '../protocol/story.ts';
 import type { LedRun, LoadReport, Run, RunRecord } from '../runs/run.ts';
 import type { Frame } from '../state/frame.ts';
 import type { ClusterOptions } from '../state/options.ts';
@@ -110,6 +110,7 @@ export type EngineEvent =
       readonly telling: Telling;
       /** Virtual time at which it begins. */
       readonly since: number;
+      readonly keeps?: Kept | undefined;
       readonly first: number;
       readonly beats: readonly Beat[];
       /** There are no more. */

@@ -74,6 +74,9 @@ export const involvedIn = ({ actors, followers = [] }: Pick<Beat, 'actors' | 'fo
 export const beatsUntil = (beats: readonly Beat[], at: number): readonly Beat[] =>
   beats.filter(({ from, to }) => from < at && to <= at);
 
+/** What a command that only reads leaves of the story before: its steps, and in its middle also the last one's sentence. */
+export type Kept = 'steps' | 'sentence';
+
 /** The consequences of an act, divided into steps before they are shown. */
 export interface Story {
   /** Grows with every look ahead. */

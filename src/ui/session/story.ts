@@ -9,7 +9,7 @@ import { preferences } from './preferences.ts';
 import { seek } from './seek.ts';
 import type { Session } from './session.ts';
 import type { StoryState, ToldBeat } from './story-state.ts';
-import { type KnownStory, ToldStories } from './told-stories.ts';
+import { type KnownStory, stepsBefore, ToldStories } from './told-stories.ts';
 
 export type * from './story-state.ts';
 
@@ -38,6 +38,14 @@ export function hasNextBeat({ story: present, told, list }: StoryState): boolean
   if (told === undefined) return false;
   if (present === undefined || !present.isWhole || told.beat < present.beats.length - 1) return true;
   return list.some(({ since }) => since > present.since);
+}
+
+/** The step that is told, even if it is outdated. After a read, the one before stands until the next one comes. */
+export function stepIn({ story, told, earlier }: Pick<StoryState, 'story' | 'told' | 'earlier'>): Beat | undefined {
+  if (story === undefined || told === undefined) return undefined;
+  if (told.beat >= 0) return story.beats[told.beat];
+  const goesOn = story.keeps === 'sentence' && (!story.isWhole || story.beats.length > 0);
+  return goesOn ? earlier?.at(-1) : undefined;
 }
 
 /** The step whose sentence stands while a burst plays through: its first, until the reader has changed a workload. */
@@ -157,7 +165,8 @@ function update(session: Session): void {
   // Of one that has just begun nothing may be known yet.
   const told = known.length > all.length && !all.some(({ id }) => id === position?.story) ? undefined : position;
   const present = all.find(({ id }) => id === told?.story);
-  const beat = told === undefined || told.isOutdated ? undefined : present?.beats[told.beat];
+  const earlier = stepsBefore(all, present);
+  const beat = told?.isOutdated ? undefined : stepIn({ story: present, told, earlier });
   const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);
@@ -165,6 +174,7 @@ function update(session: Session): void {
   const staged = stagedBeats(narrator, position, present);
   session.story.setState({
     story: present,
+    earlier,
     staged,
     told,
     beat,

@@ -1,10 +1,11 @@
 import type { StoryEvent } from '../../model/channel/source.ts';
 import type { BranchView } from '../../model/protocol/playback.ts';
-import { beatsUntil, type Story } from '../../model/protocol/story.ts';
+import { type Beat, beatsUntil, type Kept, type Story } from '../../model/protocol/story.ts';
 
 /** A story, and the virtual time at which it begins. */
 export interface KnownStory extends Story {
   readonly since: number;
+  readonly keeps?: Kept | undefined;
 }
 
 /** Stories of a run by branch, in the order of time. Whatever is done in the middle of one ends it, and begins another. */
@@ -17,14 +18,14 @@ export class ToldStories {
     return this.#byBranch.get(branch) ?? [];
   }
 
-  hear({ run, branch, id, telling, since, first, beats, isWhole }: StoryEvent): void {
+  hear({ run, branch, id, telling, since, keeps, first, beats, isWhole }: StoryEvent): void {
     if (run !== this.run) {
       this.run = run;
       this.#byBranch.clear();
     }
     const known = this.of(branch);
     const same = known.find((story) => story.id === id);
-    const story = { id, telling, since, isWhole, beats: [...(same?.beats.slice(0, first) ?? []), ...beats] };
+    const story = { id, telling, since, keeps, isWhole, beats: [...(same?.beats.slice(0, first) ?? []), ...beats] };
     const before = known.filter((one) => one.since < since).map((one) => endedAt(one, since));
     this.#byBranch.set(branch, [...before, story, ...known.filter((one) => one.since > since)]);
   }
@@ -42,6 +43,17 @@ export class ToldStories {
     const known = new Set(branches.map(({ id }) => id));
     for (const id of this.#byBranch.keys()) if (!known.has(id)) this.#byBranch.delete(id);
   }
+}
+
+/** The steps that were told before a story, with nothing but reads between them and it. */
+export function stepsBefore(
+  stories: readonly KnownStory[],
+  story: KnownStory | undefined,
+): readonly Beat[] | undefined {
+  if (!story?.keeps) return undefined;
+  const before = stories.filter(({ since }) => since < story.since);
+  const first = before.findLastIndex(({ keeps }) => !keeps);
+  return before.slice(Math.max(0, first)).flatMap(({ beats }) => beats);
 }
 
 /** What would have come later in a story did not come. */

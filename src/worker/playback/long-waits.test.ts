@@ -3,6 +3,7 @@ import '../../engine/index.ts';
 import web from '../../examples/web.yaml?raw';
 import type { Act } from '../../model/protocol/act.ts';
 import type { Countdown } from '../../model/protocol/playback.ts';
+import type { Kept } from '../../model/protocol/story.ts';
 import { TestHost } from '../test-host.ts';
 import { LONG_WAIT_MS } from './long-waits.ts';
 
@@ -25,6 +26,11 @@ class Reader extends TestHost {
 
   get step(): string | undefined {
     return this.beats[this.told?.beat ?? -1]?.fact.say;
+  }
+
+  /** What the present story keeps of the one before, as the page has it. */
+  get keeps(): Kept | undefined {
+    return this.said.flatMap((one) => (one.type === 'story' && one.id === this.told?.story ? one : [])).at(-1)?.keeps;
   }
 
   act(input: Act): this {
@@ -154,6 +160,39 @@ it('a crash loop leaves nothing to wait for, also after a read', () => {
     .slice(from)
     .filter((one) => one.type === 'frame' && one.playback.countdown?.followsResult === false);
   expect(shown).toHaveLength(0);
+});
+
+it('a drain that a budget blocks leaves nothing to wait for', () => {
+  const reader = new Reader();
+  reader.act(typed('kubectl create pdb web --selector=app=web --min-available=3')).readOn();
+  reader.act(typed('kubectl drain kind-worker --ignore-daemonsets')).readOn();
+  expect(reader.countdown).toMatchObject({ say: 'drain-blocked', followsResult: true });
+});
+
+it.each([true, false])('reads before a wait leave the sentence, and the story goes on; playing: %s', (isPlaying) => {
+  const reader = new Reader();
+  reader.send({ type: 'answers', isOn: true });
+  reader.act(typed('docker stop kind-worker')).pass(5_000);
+  if (!isPlaying) reader.send({ type: 'pause' });
+  const { now } = reader;
+  for (const line of ['kubectl get pods -o wide', 'kubectl get nodes']) {
+    reader.act(typed(line)).send({ type: 'answerCommand', terminal: '1' });
+    reader.pass(3_000);
+    expect([reader.keeps, reader.told?.beat]).toEqual(['sentence', -1]);
+  }
+  expect(reader.ask({ ask: 'terminal', id: '1', since: 0 })?.text).toMatch(/NOMINATED NODE.+control-plane/s);
+  expect(reader.now - now).toBeLessThan(1_000);
+  reader.send({ type: 'play' });
+  expect(reader.readOn().countdown?.say).toBe('pods-given-up');
+});
+
+it('a read keeps the steps of a story that is over, and a change keeps nothing', () => {
+  const reader = new Reader();
+  reader.act(typed('kubectl get pods')).pass(1_000);
+  expect(reader.keeps).toBe('steps');
+  reader.act(PLUG).pass(5_000);
+  reader.act(typed('kubectl get pods; kubectl scale deployment web --replicas=5')).pass(1_000);
+  expect([reader.keeps, reader.told?.beat]).toEqual([undefined, 0]);
 });
 
 it('a command that waits still ends at once', () => {

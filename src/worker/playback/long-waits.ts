@@ -10,7 +10,13 @@ const HANDOVER_MS = 1_000;
 const SAME_END_MS = 2_000;
 
 /** These steps report that what has failed still fails. */
-const STILL_FAILING: ReadonlySet<Beat['fact']['say']> = new Set(['rollout-stuck', 'again', 'app-stuck', ...AFTERWORDS]);
+const STILL_FAILING: ReadonlySet<Beat['fact']['say']> = new Set([
+  'rollout-stuck',
+  'again',
+  'app-stuck',
+  'drain-blocked',
+  ...AFTERWORDS,
+]);
 
 interface Wait extends Pick<Countdown, 'beat' | 'until' | 'say' | 'reason'> {
   readonly story: number | undefined;

@@ -1,7 +1,8 @@
-import { changingCommandsIn, type Message } from '../../engine/cluster.ts';
+import { changingCommandsIn, type Message, ranLinesIn } from '../../engine/cluster.ts';
 import type { Forward } from '../../model/protocol/forward.ts';
 import type { Playback, Speed } from '../../model/protocol/playback.ts';
-import type { Beat } from '../../model/protocol/story.ts';
+import { hasWritten } from '../../model/protocol/ran-line.ts';
+import type { Beat, Kept, Told } from '../../model/protocol/story.ts';
 import type { History } from '../../runs/history/history.ts';
 import { FastForward } from './fast-forward.ts';
 import { LongWaits } from './long-waits.ts';
@@ -34,6 +35,15 @@ interface TypedCommand {
   readonly at: number;
 }
 
+/** The story that a command has ended, for as long as that command may turn out only to read. */
+interface EndedStory {
+  readonly kept: Kept;
+  readonly told: Told | undefined;
+  readonly isStepped: boolean;
+  /** The id of the story that the command has begun. */
+  readonly next: number | undefined;
+}
+
 /** How virtual time goes on: beat by beat, at a speed, or in steps. */
 export class Player {
   playing = false;
@@ -57,6 +67,7 @@ export class Player {
   private command: TypedCommand | undefined;
   /** How many commands had changed the cluster when the present story began. */
   private changesBefore = 0;
+  private ended: EndedStory | undefined;
 
   constructor(tell: (part: StoryPart) => void, nothingAhead = (): void => {}) {
     this.story = new Storyteller(tell);
@@ -183,10 +194,17 @@ export class Player {
       this.story.end(history);
       return;
     }
-    const told = this.story.actsToldAt(history.cluster.now);
-    const countdown = this.isCountingDown && this.mayOnlyRead(history) && this.waits.countdownAt(history.cluster.now);
+    const { story } = this;
+    const { now } = history.cluster;
+    const told = story.actsToldAt(now);
+    const mayOnlyRead = this.mayOnlyRead(history);
+    const countdown = this.isCountingDown && mayOnlyRead && this.waits.countdownAt(now);
+    const kept = countdown ? 'steps' : story.keptAt(now);
+    const isTried = mayOnlyRead && this.results.holdsClock && story.id !== undefined;
+    const before = isTried ? { kept, told: story.positionAt(now), isStepped: !story.mayBurst } : undefined;
     this.changesBefore = changingCommandsIn(history.cluster.kernel);
-    this.story.begin(history);
+    story.begin(history);
+    this.ended = before && { ...before, next: story.id };
     if (countdown) this.waits.inherit(countdown);
     if (still !== undefined && !this.isVisited()) this.goOn(history, told + 1, still);
   }
@@ -196,6 +214,19 @@ export class Player {
     const { input } = script.inputs.at(-1) ?? {};
     const isTried = input !== undefined && 'terminal' in input && this.results.holdsClock;
     return this.story.tellsMainSteps && (isTried || input?.act === 'saveFile');
+  }
+
+  /** Call it when the last command has been tried. */
+  private keepStoryAfterRead(history: History, { kept, isStepped, next }: EndedStory): void {
+    const { story } = this;
+    const { copy, terminal } = this.results.aheadOf(history) ?? {};
+    this.ended = undefined;
+    if (copy === undefined || terminal === undefined || story.id !== next) return;
+    const line = ranLinesIn(copy.kernel, terminal).at(-1);
+    if (changingCommandsIn(copy.kernel) > this.changesBefore || (line !== undefined && hasWritten(line))) return;
+    story.keep(kept);
+    if (isStepped && kept === 'sentence') story.noteStepping();
+    history.cluster.publish();
   }
 
   private leaveWaitAfterChange(history: History): void {
@@ -246,6 +277,7 @@ export class Player {
     const endsAt = results.isBusy ? results.goOn(history, stop) : undefined;
     if (endsAt !== undefined && endsAt > history.cluster.now) fastForward.to(history, endsAt);
     if (this.waits.isInherited) this.leaveWaitAfterChange(history);
+    if (this.ended !== undefined && !results.holdsClock) this.keepStoryAfterRead(history, this.ended);
     if (holdsClock) {
       const written = results.aheadOf(history);
       if (written !== undefined) story.expectWrite(written.changedAt);
@@ -329,7 +361,9 @@ export class Player {
         : skipOf(this.steppedFrom, now);
     if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.positionAt(now) };
     if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
-    const told = story.positionAt(now);
+    const { ended } = this;
+    const mayStand = ended?.kept === 'sentence' && ended.next === story.id && this.results.holdsClock;
+    const told = mayStand ? ended.told : story.positionAt(now);
     const ownRate = (!story.isBusy || this.isCountingDown) && this.isWaitedFor(history) ? 1 : story.rate;
     const rate = this.fastForward.isBusy || this.results.holdsClock ? 0 : ownRate;
     const wait = this.hasCountdowns() ? this.waits.countdownAt(now) : undefined;

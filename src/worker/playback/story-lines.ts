@@ -1,7 +1,7 @@
 /** What is known of a run's stories, apart from where the reader is in them. */
 import type { Foresight } from '../../engine/cluster.ts';
 import type { FromWorker } from '../../model/channel/messages.ts';
-import { type Beat, beatsUntil, type Telling } from '../../model/protocol/story.ts';
+import { type Beat, beatsUntil, type Kept, type Telling } from '../../model/protocol/story.ts';
 
 /** What the page is told of a story; the host knows of which run it is. */
 export type StoryPart = Omit<Extract<FromWorker, { type: 'story' }>, 'type' | 'run'>;
@@ -21,6 +21,7 @@ export interface Line {
   changes: readonly number[];
   /** The reader has asked for one of its steps, so it has no more bursts. */
   isStepped?: true;
+  keeps?: Kept;
 }
 
 /** An older story is worked out again when the reader goes back to it. */
@@ -83,8 +84,8 @@ export class StoryLines {
       line.endsAt = whole.endsAt;
       line.changes = whole.changes;
     }
-    const { id, telling, since, isWhole } = line;
-    this.post({ branch: this.branch, id, telling, since, first, beats, isWhole });
+    const { id, telling, since, keeps, isWhole } = line;
+    this.post({ branch: this.branch, id, telling, since, keeps, first, beats, isWhole });
   }
 }
 

@@ -1,5 +1,5 @@
 import { type Foresight, Lookahead } from '../../engine/cluster.ts';
-import { type Beat, LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
+import { type Beat, type Kept, LATE_STEP_MS, type Telling, type Told } from '../../model/protocol/story.ts';
 import { isLarge } from '../../model/runs/sizes.ts';
 import type { History } from '../../runs/history/history.ts';
 import { Burst } from './burst.ts';
@@ -79,6 +79,26 @@ export class Storyteller {
     this.tellFrom(history, history.cluster.now);
   }
 
+  /** What a command that only reads would leave of the present story. */
+  keptAt(now: number): Kept {
+    const { line } = this;
+    if (line === undefined || this.isOverAt(now)) return 'steps';
+    const place = line.beats.findLastIndex(({ to }) => to <= now);
+    const stands = place < 0 ? line.keeps === 'sentence' : !hasOutlived(line, place, now, this.look?.now);
+    return stands ? 'sentence' : 'steps';
+  }
+
+  /** The present story goes on from the one before. While that one's sentence stands, its own first step waits. */
+  keep(kept: Kept): void {
+    const { line } = this;
+    if (line === undefined) return;
+    line.keeps = kept;
+    this.lines.write(line, [], undefined);
+    if (kept !== 'sentence') return;
+    this.wanted = 0;
+    this.burst = undefined;
+  }
+
   /** Time has jumped: finds the story that this moment belongs to, and where in it this is. */
   find(history: History): void {
     const { branch, cluster } = history;
@@ -99,7 +119,10 @@ export class Storyteller {
       else if (history.isPast || !cluster.settled) this.tellFrom(history, now);
     } else {
       if (line !== this.line) this.leave(line);
-      if (!line.isWhole && this.look === undefined) this.tellFrom(history, line.since);
+      if (!line.isWhole && this.look === undefined) {
+        this.tellFrom(history, line.since);
+        if (line.keeps) this.keep(line.keeps);
+      }
     }
     this.isFinding = true;
     this.findPlace(now);

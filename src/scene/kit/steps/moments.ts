@@ -4,7 +4,7 @@ import { AFTERWORDS, type Beat } from '../../../model/protocol/story.ts';
 import type { WaitReason } from '../../../model/protocol/wait.ts';
 
 export interface Step {
-  /** In its story, from 0. */
+  /** In its story, from 0. The steps that the story goes on from count back from -1. */
   readonly place: number;
   readonly beat: Beat;
 }
@@ -47,6 +47,19 @@ export function momentsOf(beats: readonly Beat[], count = beats.length): Moment[
     const wait = isLater(beat) ? { ms, reason: beat.wait } : undefined;
     return { at, until: own.at(-1)?.beat.to ?? at, wait, steps: own };
   });
+}
+
+/** The same for a story that goes on from earlier steps, all of which have happened. */
+export function momentsAfter(earlier: readonly Beat[], beats: readonly Beat[], count: number): Moment[] {
+  if (earlier.length === 0) return momentsOf(beats, count);
+  // A story that begins near the end of a wait does not know that there was one.
+  const all = [...earlier, ...beats].map((beat, i, { [i - 1]: before }) =>
+    before && !isLater(beat) && beat.from - before.to >= LASTING_MS ? { ...beat, laterMs: 0 } : beat,
+  );
+  return momentsOf(all, earlier.length + count).map((moment) => ({
+    ...moment,
+    steps: moment.steps.map(({ place, beat }) => ({ place: place - earlier.length, beat })),
+  }));
 }
 
 const isLater = ({ laterMs }: Beat): boolean => laterMs !== undefined;

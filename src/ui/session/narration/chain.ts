@@ -7,6 +7,7 @@ import { linksOf } from '../../../scene/kit/chain.ts';
 import type { Chain } from '../../../scene/kit/focus.ts';
 import { diagnosisStore } from '../diagnosis/store.ts';
 import { perSession } from '../per-session.ts';
+import { seek } from '../seek.ts';
 import type { Session } from '../session.ts';
 import { goToBeat, hasNextBeat } from '../story.ts';
 import { openView } from '../view.ts';
@@ -58,7 +59,9 @@ export function goToStep(session: Session, place: number): void {
   else if (recounted) chainStore(session).setState({ chosen: chosen === place ? undefined : place });
   else {
     session.source.pause();
-    goToBeat(session, place);
+    const earlier = place < 0 ? session.story.getState().earlier?.at(place) : undefined;
+    if (earlier) seek(session, earlier.to);
+    else goToBeat(session, place);
   }
 }
 

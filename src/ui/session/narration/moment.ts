@@ -12,7 +12,7 @@ import {
 import { awaitsOnlyRetries } from '../countdown.ts';
 import { diagnosisStore } from '../diagnosis/store.ts';
 import type { Session } from '../session.ts';
-import { hasNextBeat, headOfBurst } from '../story.ts';
+import { hasNextBeat, headOfBurst, stepIn } from '../story.ts';
 import { answerStore } from './answer.ts';
 
 export interface Voices extends Pick<Moment, 'picture' | 'event' | 'opened'> {
@@ -33,11 +33,11 @@ export interface Voices extends Pick<Moment, 'picture' | 'event' | 'opened'> {
 export function saidIn(session: Session, voices: Voices): Said {
   const { hasDiagnosis, picture, event, isRead, isStalled, isLeftOut } = voices;
   const state = session.story.getState();
-  const { told, story } = state;
+  const { told } = state;
   const { says } = session.direction.getState();
   const { countdown } = session.playback.getState();
-  const awaitsFirstStep = told?.beat === -1 && !told.isOutdated && hasNextBeat(state) && countdown === undefined;
-  const beat = told && story?.beats[told.beat];
+  const beat = stepIn(state);
+  const awaitsFirstStep = told?.beat === -1 && !beat && !told.isOutdated && hasNextBeat(state) && !countdown;
   const progress = progressIn(session);
   const { isKnown, isSecret, apps, findings } = diagnosisStore(session).getState();
   const examined = isKnown ? { apps, findings, health: isSecret ? [] : session.mirror.health } : undefined;
@@ -68,6 +68,7 @@ function isFollowed(session: Session): boolean {
   // A command that still runs takes the clock past a step, and the story goes on from there.
   if (story === undefined || told === undefined || (told.isOutdated && !(playing && speed === 'story'))) return false;
   if (awaitsOnlyRetries(session)) return false;
+  if (told.beat < 0) return true;
   const [present, ...rest] = story.beats.slice(told.beat).map(({ fact }) => fact.say);
   const isEnding = present !== undefined && ENDINGS.has(present);
   return !story.isWhole || rest.some((say) => !(isEnding && AFTERWORDS.has(say)));
@@ -87,7 +88,7 @@ function answerIn(session: Session, isRead: boolean | undefined): Answered | und
 /** Of the step that is told. */
 export function progressIn({ story: store, mirror }: Session): Progress | undefined {
   const { story, told } = store.getState();
-  const beat = told && story?.beats[told.beat];
+  const beat = stepIn(store.getState());
   if (told === undefined || beat === undefined) return undefined;
   // On the way to a story's result, the engine stays at the step that it told last.
   const isOvertaken = mirror.now - LATE_STEP_MS > (story?.beats[told.beat + 1]?.to ?? Number.POSITIVE_INFINITY);

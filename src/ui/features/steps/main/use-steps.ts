@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../../model/protocol/story.ts';
-import { type Moment, momentsOf, startOf } from '../../../../scene/kit/steps/moments.ts';
+import { type Moment, momentsAfter, startOf } from '../../../../scene/kit/steps/moments.ts';
 import { useSession } from '../../../session/context.ts';
 import { diagnosisStore } from '../../../session/diagnosis/store.ts';
 import { chainStore, isWithheld } from '../../../session/narration/chain.ts';
@@ -22,7 +22,7 @@ const NEAR_MS = 500;
 /** The steps of the present story that have happened. They stay when the reader goes back to one of them. */
 export function useSteps(): ToldSteps {
   const session = useSession();
-  const { story, told, beat } = useStore(session.story);
+  const { story, told, beat, earlier = NONE } = useStore(session.story);
   const { recounted, chosen } = useStore(chainStore(session));
   const hasStop = useStore(session.direction).stop !== undefined;
   useStore(diagnosisStore(session), ({ isSecret }) => isSecret);
@@ -36,11 +36,12 @@ export function useSteps(): ToldSteps {
   const [furthest, setFurthest] = useState(now);
   if (now.story !== furthest.story || now.count > furthest.count) setFurthest(now);
   const beats = recounted ?? (story === undefined || isWithheld(session) ? NONE : story.beats);
+  const before = beats === story?.beats && !hasStop ? earlier : NONE;
   const count = recounted?.length ?? furthest.count;
   const shown = useMemo(() => {
     const past = beats.slice(0, count);
     // A lesson may be about to ask how long the next wait is.
-    return { moments: momentsOf(hasStop ? past : beats, count), beats: past };
-  }, [beats, count, hasStop]);
+    return { moments: momentsAfter(before, hasStop ? past : beats, count), beats: [...before, ...past] };
+  }, [before, beats, count, hasStop]);
   return { ...shown, current: recounted ? chosen : beat && told?.beat };
 }

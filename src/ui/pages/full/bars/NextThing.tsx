@@ -61,8 +61,9 @@ function StoryKeys({ aiming }: StoryKeysProps): ReactNode {
   const { story, told } = state;
   const isWaiting = useIsWaiting();
   const head = headOfBurst(state);
-  const place = Math.max((head ? story?.beats.indexOf(head) : told?.beat) ?? 0, 0) + 1;
-  const count = story?.isWhole ? Math.max(place, story.beats.length) : undefined;
+  const before = state.earlier?.length ?? 0;
+  const place = Math.max(before + ((head ? story?.beats.indexOf(head) : told?.beat) ?? 0), 0) + 1;
+  const count = story?.isWhole ? Math.max(place, before + story.beats.length) : undefined;
   return (
     <>
       {!isWaiting && <span className={styles.place}>{STORY_TEXT.placeOf(place, count)}</span>}
