@@ -5,7 +5,9 @@ import { expect, it } from 'vitest';
 import { Lookahead } from '../engine/cluster.ts';
 import { bySuite, SEED, sampleInCi } from '../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../engine/testing/stories.ts';
+import web from '../examples/web.yaml?raw';
 import { answered, type WatchedCluster, watchCluster } from '../headless/scene.ts';
+import { asShown } from '../model/pods/as-shown.ts';
 import type { Beat } from '../model/protocol/story.ts';
 import type { Watched } from '../testing/scenes/clusters.ts';
 import { EarlyEffects } from '../testing/scenes/early-effects.ts';
@@ -57,6 +59,26 @@ it.each(situations.map((one) => [one.incidents.map(({ name }) => name), one] as 
     }
   },
 );
+
+it.each([3, 5, 8])('shows no more pods than a quick rollout of %i replicas may have', (replicas) => {
+  const cluster = begin({
+    title: 'The nodes have the image, so the rounds follow each other within a second',
+    before: [{ act: 'apply', text: web.replace('replicas: 3', `replicas: ${replicas}`) }],
+    act: (one) => one.submitTyped('main', 'kubectl rollout restart deployment web\n'),
+  });
+  const { beats } = lookAhead(cluster, 'gist');
+  const { state } = watchCluster(cluster);
+  const counts = beats.map(({ to, heldBack }) => {
+    cluster.advanceTo(Math.max(to, cluster.now));
+    cluster.publish();
+    const shown = asShown(state, heldBack);
+    return shown
+      .keysOfKind('Pod')
+      .filter((key) => key.startsWith('Pod/default/') && !shown.object(key)?.metadata.deletionTimestamp).length;
+  });
+  expect(Math.max(...counts), beats.map(wordsOf).join('\n')).toBe(replicas + Math.ceil(replicas / 4));
+  expect(beats.at(-1)?.fact.say).toBe('rollout-done');
+});
 
 it('notices a pod that is on its node before the scheduler’s step', async () => {
   const cluster = begin(STORIES.apply as StoryToTell);

@@ -57,6 +57,28 @@ export class Grouper<Topic> {
   }
 
   /**
+   * A rollout goes in rounds: a pod leaves, one is made in its place, and once that is ready the next one leaves. A step
+   * for two rounds would show more pods than the rollout ever has, so the round before a ready or leaving pod ends here.
+   */
+  closeRoundBefore({ what, key }: Happening): void {
+    const ending = this.firstOf('pod-ending');
+    if (ending === undefined) return;
+    const made = this.firstOf('pod-made', (one) => one.at >= ending.at && (what === 'pod-ending' || one.key === key));
+    if (made === undefined) return;
+    if (what === 'pod-ending' && this.firstOf('pod-ready', ({ at }) => at > made.at) === undefined) return;
+    for (const group of this.open)
+      if (group.list.some((one) => one.what === what && one.at <= made.at)) group.isClosed = true;
+  }
+
+  private firstOf(what: Happening['what'], test?: (one: Happening) => boolean): Happening | undefined {
+    for (const { list } of this.open) {
+      const found = list.find((one) => one.what === what && (test?.(one) ?? true));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /**
    * It belongs to the last group of its topic and its action, unless more than `gapMs` have passed since then. A step does
    * not wait for its aftermath, or its sentence would come long after what it says.
    */
@@ -72,6 +94,13 @@ export class Grouper<Topic> {
     group.action ??= action;
     group.addedAt = at;
     if (!isAftermath) group.last = at;
+    if (happening.what === 'pod-made' || happening.what === 'pod-placed') this.keepPullsAfter(group);
+  }
+
+  /** The first of many pods need their images while the last ones are still being made, but a cause is told first. */
+  private keepPullsAfter({ first, last }: Open<Topic>): void {
+    for (const group of this.open)
+      if (group.first > first && group.list[0]?.what === 'image-asked') Object.assign(group, { last, addedAt: last });
   }
 
   /** Virtual time at which the next group is complete, if nothing more comes. */

@@ -210,6 +210,7 @@ export class Lookahead {
     this.outline?.note(happening);
     if (this.telling === 'messages') return;
     if (what === 'pod-ending' || what === 'pod-gone') this.grouper.closeStartOf(key);
+    if (what === 'pod-ready' || what === 'pod-ending') this.grouper.closeRoundBefore(happening);
     const topic = this.topicOf(happening);
     if (topic === undefined) return;
     this.grouper.add(topic, happening, gapMsOf(happening, topic), isAftermath(happening, topic));

@@ -273,10 +273,11 @@ export class Teller {
 
   /** Whose pods, which Service, which machine: the same again is no news. */
   private subjectOf({ list, topic }: Group<Topic>): string {
+    const hasSubject = topic === 'crashed' || (topic === 'leaving' && list.some(({ what }) => what === 'pod-ending'));
     const subjects = distinct(list, (happening) => {
       const { key, host, detail, what } = happening;
-      // The kubelet reports a crash a second after the restart, and the endpoints that follow make it no other crash.
-      if (what === 'address-given' || (topic === 'crashed' && isAftermath(happening, topic))) return undefined;
+      // The endpoints that follow a crash or a deletion may come in its group or in the next, and make it no other one.
+      if (what === 'address-given' || (hasSubject && isAftermath(happening, topic))) return undefined;
       if (what === 'cut-off') return detail;
       if (key === undefined) return what === 'image-asked' ? detail : host;
       return key.startsWith('Pod/') ? this.scene.appOf(key).key : key;

@@ -6,6 +6,7 @@
  * and reloads, at any point of a story. SEED chooses the first seed.
  */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { shownWith } from '../../../engine/cluster.ts';
 import type { SimulatedCluster } from '../../../engine/index.ts';
 // It brings all parts of the engine, whose download would take real time.
 import '../../../engine/index.ts';
@@ -313,7 +314,7 @@ class Person {
     for (const said of this.#said()) {
       if (said.voice === 'step' && progressIn(this.#session) === 'shown') {
         this.checked.sentences++;
-        const claims = CHECKS[said.beat.fact.say](said.beat.fact as never, new Observer(realCluster(), said.beat));
+        const claims = CHECKS[said.beat.fact.say](said.beat.fact as never, new Observer(shownWith(realCluster(), said.beat), said.beat));
         const wrong = claims.filter(([told, found]) => told !== found);
         expect(wrong, `${JSON.stringify(said.beat.fact)} at ${mirror.now} ms ${this.#story}`).toEqual([]);
       }
