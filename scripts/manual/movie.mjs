@@ -4,15 +4,14 @@ import { chromium } from '@playwright/test';
 import { runnerImport } from 'vite';
 import { serve } from '../../bin/serve.mjs';
 import { launchOptions } from '../run/browser.mjs';
-import { nextStep } from '../run/story-controls.mjs';
 
 const PATH = 'docs/images/story.gif';
 const MOST_BYTES = 2_000_000;
 const WINDOW = { width: 1360, height: 860 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
-/** The film ends on an answer of up to 40 words. */
-const ANSWER_MS = 8_000;
+/** The film ends on a headline and its two notes. */
+const ANSWER_MS = 6_000;
 const STORY_MS = 180_000;
 
 /** The page tells the story by itself. */
@@ -20,8 +19,7 @@ async function play(page) {
   await page.waitForTimeout(READING_MS);
   await page.getByRole('button', { name: 'Pull the plug of kind-worker2', exact: true }).click();
   await page.mouse.move(0, 0);
-  await nextStep(page).waitFor();
-  await nextStep(page).waitFor({ state: 'hidden', timeout: STORY_MS });
+  await page.locator('[data-answer]').waitFor({ timeout: STORY_MS });
   await page.waitForTimeout(READING_MS);
 }
 
