@@ -314,7 +314,10 @@ class Person {
     for (const said of this.#said()) {
       if (said.voice === 'step' && progressIn(this.#session) === 'shown') {
         this.checked.sentences++;
-        const claims = CHECKS[said.beat.fact.say](said.beat.fact as never, new Observer(shownWith(realCluster(), said.beat), said.beat));
+        const claims = CHECKS[said.beat.fact.say](
+          said.beat.fact as never,
+          new Observer(shownWith(realCluster(), said.beat), said.beat),
+        );
         const wrong = claims.filter(([told, found]) => told !== found);
         expect(wrong, `${JSON.stringify(said.beat.fact)} at ${mirror.now} ms ${this.#story}`).toEqual([]);
       }
