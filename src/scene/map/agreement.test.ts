@@ -154,7 +154,9 @@ it('tells both outages when a second node loses power 25 seconds after the first
   timeout: 120_000,
 }, () => {
   const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 25_000 }, { name: 'powerOff', pick: 2 });
-  expect(words).toMatch(/kind-worker has not come back.*kind-worker3 has not come back.*All 5 pods/s);
+  expect(words).toMatch(
+    /kind-worker has not come back.*kind-worker3 has not come back.*Both workloads are ready, with 5 pods/s,
+  );
 });
 
 it('tells the rest of a rollout and the whole outage when a node dies during it', {

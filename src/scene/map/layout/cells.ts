@@ -43,6 +43,7 @@ const NAMED_PITCH = px(72);
 const ROOMY = 214;
 /** A pod may come to stand below a card, which its badges must not touch. */
 const BELOW_CARD = px(12);
+const LEAST_BELOW_CARD = px(4);
 const TWO_LINES = 2 * (LINE - 2);
 
 export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: CellRoom): Cell[] {
@@ -203,7 +204,7 @@ function tiled(
     room.y +
     (row.isThin
       ? Math.max(row.isStrung ? 0 : dropOf(row), (room.height - lines * (size + 4) + 4) / 2)
-      : dropOf(row) + Math.max(0.45 * spare, Math.min(lower, free)));
+      : dropOf(row) + Math.max(0.45 * spare, Math.min(lower, Math.max(free, LEAST_BELOW_CARD))));
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
   // They leave room for the ring around a pod, if they can.
