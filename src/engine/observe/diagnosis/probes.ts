@@ -62,10 +62,15 @@ export function probeThatKilled(patient: Patient, { name, state, lastState }: Co
 /** Timestamps are whole seconds, and a container takes a moment to stop. */
 const SLACK_SECONDS = 2;
 
-/** A restart cures a container that broke while it ran. It does not if the probe has never passed, or fails again. */
+/**
+ * A restart cures a container that broke while it ran. It does not if the probe has never passed, or fails again. A
+ * command of the pod's own may have broken it, and then does the same in every run.
+ */
 export function mayFailAgain(patient: Patient, status: ContainerStatus, probe: ProbeKind): boolean {
   const { pod, exam } = patient;
-  const spec = specOf(pod, status.name)?.[`${probe}Probe`] ?? {};
+  const container = specOf(pod, status.name);
+  if (container?.command !== undefined || container?.args !== undefined) return true;
+  const spec = container?.[`${probe}Probe`] ?? {};
   const { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3 } = spec;
   const { startedAt, finishedAt, exitCode } = status.lastState?.terminated ?? {};
   const secondsOf = (time: string | undefined): number => (timeOf(time) ?? 0) / 1_000;

@@ -54,7 +54,7 @@ it("does not count the cluster's own pods among the user's", () => {
     return { apiVersion: 'v1', kind: 'Pod', namespace, name };
   });
   const { words } = told({ act: 'drain', node: 'kind-worker', pods });
-  expect(words.at(-1)).toMatch(/EndpointSlice controller adds (it|them) to Service shop/);
+  expect(words.at(-1)).toMatch(/EndpointSlice controller adds the new one to Service shop/);
   expect(words[1]).toMatch(/^You evict a pod of shop\./);
 });
 
