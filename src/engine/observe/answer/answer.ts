@@ -31,7 +31,8 @@ export interface Audience {
 }
 
 /** `before` is a copy of the cluster from before the first step, which this takes over. */
-export function* answerOf(before: Copy, steps: readonly Step[], { onlooker, onChange }: Audience = {}): AnswerWork {
+export function* answerOf(before: Copy, steps: readonly Step[], audience: Audience = {}): AnswerWork {
+  const { onlooker, onChange } = audience;
   if ((before.store()?.keys.size ?? 0) > LARGE.objectsForExperiments) {
     const clauses = [clauseOf({ say: 'too-large' }, 'refusal', [{ at: before.now }])];
     return { from: before.now, until: before.now, clauses, findings: [] };
