@@ -173,7 +173,7 @@ test.describe('from the back row', () => {
     await expect(told(page)).toBeVisible();
     await button(page, say('story-controls.forward')).click();
     await page.getByRole('menuitem', { name: say('story-controls.byMinutes', { minutes: 1 }) }).click();
-    await expect(page.getByRole('timer')).toContainText(/^[34]:\d\d/, { timeout: 60_000 });
+    await expect(page.getByRole('timer')).toContainText(/^4:\d\d/, { timeout: 60_000 });
     await expect(wall(page).locator('header')).toContainText('tolerationSeconds: 300');
     await isReadable(page);
 
