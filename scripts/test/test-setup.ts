@@ -13,6 +13,9 @@ configureGlobal({ seed: IS_LONG ? SEED + 1 : SEED });
 // The next file may run in the same process.
 afterAll(() => void vi.restoreAllMocks());
 
+// The page loads views on demand, and an import that is still under way when a file ends would fail the whole run.
+afterAll(() => vi.dynamicImportSettled());
+
 // Loading the engine takes seconds, which a file with a process of its own spends only if it has a cluster.
 if (process.env.ISOLATED !== 'true' || /\/(engine|headless|testing)\/|host\.ts/.test(source)) await prepareEngine();
 
