@@ -171,9 +171,10 @@ test.describe('from the back row', () => {
     await expect(toolTab(page, 'editor')).toBeVisible();
     await plug(page, 'kind-worker2').click();
     await expect(told(page)).toBeVisible();
+    await expect(page.getByRole('timer')).toContainText(/^4:\d\d/, { timeout: 60_000 });
     await button(page, say('story-controls.forward')).click();
     await page.getByRole('menuitem', { name: say('story-controls.byMinutes', { minutes: 1 }) }).click();
-    await expect(page.getByRole('timer')).toContainText(/^4:\d\d/, { timeout: 60_000 });
+    await expect(page.getByRole('timer')).toContainText(/^3:\d\d/);
     await expect(wall(page).locator('header')).toContainText('tolerationSeconds: 300');
     await isReadable(page);
 
