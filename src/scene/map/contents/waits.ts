@@ -146,7 +146,9 @@ export class Waits {
     const { questions, state } = this.#sheet;
     const containers = Object.values(questions.ask({ ask: 'podDetails', pod, node })?.containers ?? {});
     const backOff = containers.find((one) => one?.backOff && one.backOff.endsAt > state.now)?.backOff;
-    return backOff && this.#until('back-off', backOff.endsAt, backOff.delayMs);
+    return (
+      backOff && this.#until(backOff.of === 'pull' ? 'pull-back-off' : 'back-off', backOff.endsAt, backOff.delayMs)
+    );
   }
 
   #nextProbe({ spec, status }: Pod, { container, type, probedAt, last, run }: ProbeView): Wait | undefined {
@@ -169,7 +171,7 @@ export class Waits {
     };
   }
 
-  #until(of: 'eviction' | 'back-off' | 'probe' | 'stop' | 'run', at: number, wholeMs: number): Wait {
+  #until(of: 'eviction' | 'back-off' | 'pull-back-off' | 'probe' | 'stop' | 'run', at: number, wholeMs: number): Wait {
     const leftMs = Math.max(0, at - this.#sheet.state.now);
     const short = clockText(Math.ceil(leftMs / 1000));
     return { words: TEXT.waits[of](short), short, share: clamp(1 - leftMs / (wholeMs || 1), 0, 1) };
