@@ -52,6 +52,16 @@ export const DOCKER: Usage = {
   },
 };
 
+/** It gets the whole command line, from `docker` on. */
+type Subcommand = (argv: readonly string[], io: Io<TerminalWorld>) => Run;
+
+/** The commands that read their own command lines, each by the first word after `docker`. */
+const SUBCOMMANDS: readonly (readonly [verbs: RegExp, run: Subcommand])[] = [
+  // Building images.
+  // Naming and moving images.
+  // Running containers.
+];
+
 /** @translate notes */
 const OF_APPS = 'Your containers run in the cluster, so ask kubectl. `kubectl get pods` lists them.';
 
@@ -75,6 +85,8 @@ const VERSION = 'Docker version 29.0.0 (a model of it, whose only containers are
 
 export function* docker(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const verb = argv[argv[1] === 'container' ? 2 : 1] ?? '';
+  const [, subcommand] = SUBCOMMANDS.find(([verbs]) => verbs.test(argv[1] ?? '')) ?? [];
+  if (subcommand && io.world.host === undefined) return yield* subcommand(argv, io);
   const [, advice] = WITHOUT_IMAGES.find(([verbs]) => verbs.test(verb)) ?? [];
   if (advice) throw new Failure(advice);
   if (io.world.host !== undefined && verb !== 'exec')
