@@ -4,6 +4,7 @@ import agnhost from './parts/agnhost.ts';
 import answers from './parts/answers.ts';
 import archives from './parts/archives.ts';
 import benchmarks from './parts/benchmarks.ts';
+import builtImages from './parts/built-images.ts';
 import clusterCopy from './parts/cluster-copy.ts';
 import controllers from './parts/controllers.ts';
 import corefile from './parts/corefile.ts';
@@ -44,6 +45,7 @@ export const PARTS: Parts = {
   answers,
   archives,
   benchmarks,
+  'built-images': builtImages,
   'cluster-copy': clusterCopy,
   controllers,
   corefile,

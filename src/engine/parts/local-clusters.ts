@@ -4,11 +4,12 @@ import { docker } from '../programs/docker/index.ts';
 import { kind } from '../programs/local-clusters/kind.ts';
 import { ANSWERS } from '../programs/local-clusters/machines.ts';
 import { minikube } from '../programs/local-clusters/minikube.ts';
+import { answerNodeImages } from '../programs/local-clusters/node-images.ts';
 // What it shares with the terminal stays in that script.
 import './terminal.ts';
 
 /** Docker, kind and minikube, on the laptop. */
 export default {
   programs: { docker, kind, minikube },
-  answerers: { ...ANSWERS, docker: answerDocker },
+  answerers: { ...ANSWERS, nodeImages: answerNodeImages, docker: answerDocker },
 } satisfies Parts['local-clusters'];

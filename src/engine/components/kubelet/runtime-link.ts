@@ -30,9 +30,11 @@ export function runtimeStatus(k: Kubelet, status: RuntimeStatus): void {
   const { networkReason, networkMessage } = status;
   const network = `NetworkReady=false reason:${networkReason} message:${networkMessage}`;
   node.networkMessage = status.networkReady ? '' : `container runtime network not ready: ${network}`;
-  const before = images.size;
+  const names = (): string => [...images.values()].map(({ id, repoTags }) => id + repoTags).join();
+  const before = names();
+  for (const id of [...images.keys()]) if (!status.images.some((image) => image.id === id)) images.delete(id);
   for (const image of status.images) images.set(image.id, image);
-  if (node.everReady && images.size > before) imagesDue(k);
+  if (node.everReady && names() !== before) imagesDue(k);
   if (first) {
     node.runtimeDownSince = 0;
     k.out.push(cancel('runtime-down'), cancel('pleg'));

@@ -75,11 +75,14 @@ export function createContainer(
   if (sandbox?.state !== 'READY')
     return answer({ code: 'NotFound', error: `failed to find sandbox id "${podSandboxId}": not found` });
   const mounted = withSubPaths(state, request.config);
-  const config = typeof mounted === 'string' ? mounted : withEnvFiles(state, mounted);
-  if (typeof config === 'string') return answer({ code: 'InvalidArgument', error: config });
-  const parsed = parseImageReference(config.image);
+  const given = typeof mounted === 'string' ? mounted : withEnvFiles(state, mounted);
+  if (typeof given === 'string') return answer({ code: 'InvalidArgument', error: given });
+  const parsed = parseImageReference(given.image);
   const stored = parsed.ok && state.images.get(parsed.name);
-  if (!stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
+  if (!stored) return answer({ code: 'NotFound', error: `image "${given.image}": not found` });
+  const built = state.contents?.[stored.id];
+  const config = built ? part('built-images').withImage(given, built) : given;
+  if (typeof config === 'string') return answer({ error: config });
   const unmountable = imageMountProblem(config.mounts);
   if (unmountable) return answer({ error: unmountable });
   prepareMounts(state, config, env.wallNow, (path) =>

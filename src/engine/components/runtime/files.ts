@@ -20,11 +20,14 @@ const WRITABLE = /^\/(home|data|var\/lib)(\/|$)/;
 
 export function userOf({ config }: Container): User {
   const { security } = config;
-  const { user, accounts, known, memberships } = imageFor(config);
+  const { user, accounts, known, memberships, layers } = imageFor(config);
   const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
   return {
     uid,
-    gid: security?.gid ?? (Object.values(accounts).includes(uid) ? uid : 0),
+    gid:
+      security?.gid ??
+      (security?.uid === undefined ? layers?.gid : undefined) ??
+      (Object.values(accounts).includes(uid) ? uid : 0),
     groups: memberships?.[uid] && !security?.ignoresImageGroups ? [...memberships[uid], ...groups] : groups,
     isAssumed: !known && security?.uid === undefined,
   };
@@ -45,11 +48,14 @@ export function filesOf(
   now = 0,
   looksAt?: (path: string) => void,
 ): FileSystem {
-  const { security } = container.config;
+  const { security, built } = container.config;
+  const layers = built && imageFor(container.config).layers;
+  const user = userOf(container);
   return fileSystem({
     disk: state.files,
-    user: userOf(container),
-    isRestricted: Boolean(security?.uid),
+    user,
+    isRestricted: Boolean(layers ? user.uid : security?.uid),
+    hasLinks: layers?.hasLinks,
     now,
     place: (path) => {
       looksAt?.(path);
@@ -124,21 +130,29 @@ function placeOf(state: ContainerdState, container: Container, path: string, now
 function placeInImage(state: ContainerdState, container: Container, path: string, now: number): DiskLocation {
   const { security, terminationMessagePath } = container.config;
   const image = imageFor(container.config);
+  const { base, layers } = image;
+  const row = layers?.rows.get(path);
   const isDevice = /^\/dev(\/|$)/.test(path) || path === terminationMessagePath;
   // An image of nginx that does not run as root gives its user these directories.
-  const isHandedOver = (): boolean => Boolean(image.user) && /^\/(etc|var\/cache)\/nginx\b/.test(path);
+  const isHandedOver = (): boolean => Boolean((base ?? image).user) && /^\/(etc|var\/cache)\/nginx\b/.test(path);
   // Nobody knows the owners in an image that is not described, so nothing is refused there.
-  const isUsers = (): boolean => isDevice || isHandedOver() || image.system === undefined || WRITABLE.test(path);
-  const isProgram = (): boolean => image.known && /^[/a-z]*bin\//.test(path) && canHave(image, path);
+  // Below the layers of a built image, files are root's unless its base runs as somebody else.
+  const isUsers = (): boolean =>
+    isDevice ||
+    isHandedOver() ||
+    (image.system === undefined && (!base || base.user !== undefined)) ||
+    WRITABLE.test(path);
+  const isProgram = (): boolean => !row && image.known && /^[/a-z]*bin\//.test(path) && canHave(image, path);
   return {
     key: layerOf(container.id) + (path === '/' ? '' : path),
     given: () =>
       systemFile(state, container, path, now) ?? imageTree(image).get(path) ?? (isProgram() ? '' : undefined),
     usual: () => ({
       at: container.createdAt,
-      ...(isUsers() && { uid: security?.uid ?? 0 }),
+      ...(row ?? (isUsers() && { uid: base ? userOf(container).uid : (security?.uid ?? 0) })),
       ...(isProgram() && { mode: 0o755 }),
     }),
+    ...(row && { isExact: true, link: () => row.link }),
     isReadOnly: !isDevice && security?.isReadOnly === true && !`${path}/`.startsWith(`${image.volume}/`),
     isTop: path === '/',
     room: () => freeDiskBytes(state),
@@ -163,6 +177,7 @@ function mayHave(state: ContainerdState, container: Container, path: string): bo
         (one.state === 'EXITED' && one.config.name !== container.config.name && !imageFor(one.config).known),
     );
   }
+  if (imageFor(container.config).layers?.rows.has(path)) return false;
   if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
     return true;
   return !imageFor(container.config).known && !path.startsWith('/tmp/');

@@ -33,7 +33,8 @@ const SYSTEMS = {
 };
 
 /** Whether it is the program that the image is for. */
-export function isOwn({ programs, entrypoint, cmd }: Image, name: string): boolean {
+export function isOwn(image: Image, name: string): boolean {
+  const { programs, entrypoint, cmd } = image.base ?? image;
   return (
     !isShell(name) &&
     (programs.includes(name) || [entrypoint[0], cmd[0]].some((path) => path && baseName(path) === name))
@@ -61,6 +62,8 @@ export function isNamesake({ known, tools }: Image, path: string): boolean {
 export function canHave(image: Image, path: string): boolean {
   const name = baseName(path);
   if (name === '' || /^-|\s/.test(path)) return false;
+  // Outside the directories of programs, a built image has only the files that are known.
+  if (image.base && /^(?!.*bin\/).*\//.test(path)) return isOwn(image, name) && !image.layers?.rows.has(path);
   if (isOwn(image, name) || image.tools.some((pattern) => matchesPattern(name, pattern))) return true;
   if (!image.hasShell) return !image.known && !isUtility(name);
   return image.system === undefined || (SYSTEMS[image.system].has(name) && /^((\/usr)?\/s?bin\/)?[^/]+$/.test(path));
@@ -73,6 +76,7 @@ const MORE_DIRECTORIES = 'media mnt opt run sbin srv usr/local/bin usr/share var
 
 /** What is known of an image's files. */
 export const imageTree = onceForEach((image: Image): Tree => {
+  if (image.layers) return image.layers.tree;
   if (image.isArtifact) return treeOf(image.files);
   const { system = 'debian', files } = image;
   const programs =

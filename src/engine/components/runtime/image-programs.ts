@@ -31,7 +31,7 @@ const OF_TESTS = /^(agnhost(-2)?|nnp)$/;
 
 /** What `imageProgram` calls the image's program of this name, if that is code. */
 export function codeFor(image: Image, name: string): string | undefined {
-  if (image.hasCode) return name === image.cmd[0] ? image.name : undefined;
+  if (image.hasCode) return name === (image.base ?? image).cmd[0] ? image.name : undefined;
   return OF_TESTS.test(name) && isOwn(image, name) ? name : undefined;
 }
 

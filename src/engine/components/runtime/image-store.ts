@@ -18,8 +18,7 @@ export function storeImage(images: Table<RuntimeImage>, name: string, descriptio
   const digest = imageDigest(reference);
   const { sizeBytes, user } = imageFor({ image: name, description });
   const image = shared(full, {
-    // The digests of an image's configuration and of its manifest differ; ours are the same, rotated.
-    id: `sha256:${digest.slice(8)}${digest[7] ?? '0'}`,
+    id: idOfDigest(digest),
     repoTags: reference.tag === '' ? [] : [full],
     repoDigests: [`${reference.domain}/${reference.path}@${digest}`],
     sizeBytes,
@@ -28,6 +27,9 @@ export function storeImage(images: Table<RuntimeImage>, name: string, descriptio
   images.set(full, image);
   return image;
 }
+
+/** The digests of an image's configuration and of its manifest differ; in the catalogue they are the same, rotated. */
+export const idOfDigest = (digest: string): string => `sha256:${digest.slice(8)}${digest[7] ?? '0'}`;
 
 const newImages = defineTable<RuntimeImage>('containerd/images');
 

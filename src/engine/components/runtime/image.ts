@@ -1,4 +1,6 @@
 import type { ImageDescription } from '../../os/cri/image-description.ts';
+import type { FileRow, Tree } from '../../os/shell/disk.ts';
+
 /** What one image does when it runs: its description, with what only the catalogue can say. It is a model, not the image's content. */
 export interface Image
   extends Pick<ImageDescription, 'exitAfterMs' | 'exitCode' | 'leakMiBPerMinute' | 'routes' | 'startCpuMs'>,
@@ -75,6 +77,20 @@ export interface Image
   readonly assumedPorts?: readonly number[] | undefined;
   /** False for the default given to images that are not in the catalogue. */
   readonly known: boolean;
+  /** Only a built image has these two. Its `name`, its `files` and its programs are those of its base. */
+  readonly base?: Image;
+  readonly layers?: MergedLayers;
+}
+
+export interface MergedLayers {
+  /** All files of the image, with those of its base. */
+  readonly tree: Tree;
+  /** What its layers add, change and remove, by path. */
+  readonly rows: ReadonlyMap<string, FileRow>;
+  readonly hasLinks: boolean;
+  /** The group and the home directory of its user. */
+  readonly gid: number | undefined;
+  readonly home: string;
 }
 
 export type HttpKind = 'files' | 'listing';

@@ -1,5 +1,7 @@
 import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
+import { part } from '../../kernel/parts.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
+import type { BuiltImage } from '../../os/cri/built-image.ts';
 import { admitsUnknown, type GivenImages, readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
@@ -14,8 +16,8 @@ import { OLD_ECHO } from './routes.ts';
 
 export type { HttpKind, Image } from './image.ts';
 
-const built = new Map<string, Image>();
-const BUILT_MAX = 1000;
+const found = new Map<string, Image>();
+const FOUND_MAX = 1000;
 /** Repositories and tags outside the catalogue that are known to have no shell. */
 const DISTROLESS =
   /distroless(?!.*debug)|^(grafana\/mimir|otel\/opentelemetry-collector|quay\.io\/jetstack\/|kubernetesui\/|registry\.k8s\.io\/(kube-state-metrics|autoscaling|external-dns|ingress-nginx\/kube-webhook))/;
@@ -46,11 +48,11 @@ export function kubectlVersionOf(image: string): string | undefined {
 }
 
 function remembered(key: string, find: () => Image): Image {
-  const known = built.get(key);
+  const known = found.get(key);
   if (known) return known;
   const image = find();
-  if (built.size >= BUILT_MAX) built.clear();
-  built.set(key, image);
+  if (found.size >= FOUND_MAX) found.clear();
+  found.set(key, image);
   return image;
 }
 
@@ -156,16 +158,19 @@ export function imageNamed(text: string): Image {
   });
 }
 
-/** The image of a container: as its user has described it, or as the catalogue has it. */
+/** The image of a container: as its user has described or built it, or as the catalogue has it. */
 export function imageFor({
   image,
   description,
+  built,
 }: {
   readonly image: string;
   readonly description?: string | undefined;
+  readonly built?: BuiltImage | undefined;
 }): Image {
-  if (description === undefined) return imageNamed(image);
-  return remembered(description, () => {
+  const own = built && part('built-images').imageOfBuilt(built);
+  if (description === undefined) return own ?? imageNamed(image);
+  return remembered(built ? built.id + description : description, () => {
     const read = readDescription(description);
     if (typeof read === 'string')
       return make(
@@ -179,10 +184,14 @@ export function imageFor({
         true,
       );
     const { image: name, inherit, assumeHealthy, ...row } = read;
-    const described = inherit ? inherited(imageNamed(name), row) : make(name, { ...USERS_IMAGE, ...row }, true);
+    const described = inherit ? inherited(own ?? imageNamed(name), row) : make(name, { ...USERS_IMAGE, ...row }, true);
     return assumeHealthy ? { ...described, isAssumedHealthy: true } : described;
   });
 }
+
+/** The name that tells which software a container has: that of its image, or of the base of a built one. */
+export const softwareName = ({ image, built }: { readonly image: string; readonly built?: BuiltImage }): string =>
+  built ? (built.base ?? '') : image;
 
 const inherited = (image: Image, row: Partial<Row>): Image => ({
   ...image,
@@ -211,3 +220,11 @@ export function versionOf(image: Image, tag: string): string {
 }
 
 const digests = new Map<string, string>();
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    'built-images': Pick<typeof import('./built/image.ts'), 'imageOfBuilt'> &
+      Pick<typeof import('./built/container.ts'), 'withImage'> &
+      Pick<typeof import('./built/store.ts'), 'changeImages'>;
+  }
+}

@@ -66,6 +66,7 @@ function isUndisturbed(state: ContainerdState, container: Container, { component
 
 const READ_AT_START = [
   'description',
+  'built',
   'workingDir',
   'isTask',
   'terminationMessagePath',

@@ -1,7 +1,7 @@
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { programFile } from '../../os/shell/program-files.ts';
 import type { ProgramFile } from '../../os/shell/world.ts';
-import { keyOnDisk } from './files.ts';
+import { isFromImage, keyOnDisk } from './files.ts';
 import { canHave } from './image-content.ts';
 import { imageFor } from './images.ts';
 import { layerOf } from './node-files.ts';
@@ -17,12 +17,14 @@ export function programFileIn(
 ): ProgramFile | undefined {
   const layer = layerOf(container.id);
   const isPath = command.startsWith('/');
-  // Most containers write nothing over their image.
-  if (!isPath && !state.files.has(layer)) return undefined;
   const image = imageFor(container.config);
+  // Most containers write nothing over their image.
+  if (!isPath && !state.files.has(layer) && !image.layers) return undefined;
   return programFile(
     {
-      writtenAt: (path) => state.files.get(isPath ? keyOnDisk(state, container, path) : layer + path),
+      writtenAt: (path) =>
+        state.files.get(isPath ? keyOnDisk(state, container, path) : layer + path) ??
+        (isFromImage(container, path) ? image.layers?.rows.get(path) : undefined),
       realPath,
       isInstalled: (name) => canHave(image, name),
       directories: Object.keys(image.files).flatMap((path) => /^.*\/bin(?=\/)/.exec(path) ?? []),

@@ -10,7 +10,7 @@ import { interpreterOf, scriptFile } from '../../os/shell/tools/sh.ts';
 import { filesOf, isFromImage, keyOnDisk } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
 import { codeFor } from './image-programs.ts';
-import { imageFor, versionOf } from './images.ts';
+import { imageFor, softwareName, versionOf } from './images.ts';
 import { neighboursOf, programsOf, statedPortsOf } from './processes.ts';
 import {
   type Behaviour,
@@ -46,14 +46,14 @@ const environments = new WeakMap<object, { config: ContainerConfig; all: Record<
 
 function commonEnvironment(config: ContainerConfig): Record<string, string> {
   const known = environments.get(config.envs);
-  if (known && agreeIn(['image', 'description', 'security'], known.config, config)) return known.all;
+  if (known && agreeIn(['image', 'description', 'built', 'security'], known.config, config)) return known.all;
   const image = imageFor(config);
   const all = new Map([
     ['PATH', DEFAULT_PATH],
     ['HOSTNAME', POD_NAME],
   ]);
   for (const [key, value] of Object.entries(image.env))
-    all.set(key, value.replace('{version}', versionOf(image, config.image.split(':')[1] ?? '')));
+    all.set(key, value.replace('{version}', versionOf(image, softwareName(config).split(':')[1] ?? '')));
   for (const { key, value } of config.envs) all.set(key, value);
   if (!all.has('HOME')) all.set('HOME', config.security?.uid ? '/' : '/root');
   environments.set(config.envs, { config, all: Object.fromEntries(all) });
@@ -149,7 +149,8 @@ export function findProgram(
   const misfit = container.config.mounts.find((mount) => isOfAnotherType(mount, given.image));
   if (misfit) return `error mounting "${misfit.hostPath}" to rootfs at "${misfit.containerPath}": not a directory`;
   // Arguments are for an entry point that nobody knows, unless they are plainly a command.
-  const isForEntrypoint = !given.image.known && container.config.command.length === 0;
+  const { command } = container.config;
+  const isForEntrypoint = !given.image.known && command.length === 0 && !(given.image.base && given.argv.length > 0);
   if (
     isForEntrypoint &&
     !(given.image.hasShell && /^(\/\S*\/)?((ba)?sh|sleep|tail|echo|kubectl)$/.test(given.argv[0] ?? ''))
@@ -172,10 +173,8 @@ export function findProgram(
 
 /** An entry point script runs what it is given, or the image's program with these options. */
 export function afterEntrypoint(launch: Launch): Launch {
-  const {
-    image,
-    argv: [first = '', ...rest],
-  } = launch;
+  const [first = '', ...rest] = launch.argv;
+  const image = launch.image.base ?? launch.image;
   if (!first.includes('entrypoint') || baseName(image.entrypoint[0] ?? '') !== baseName(first)) return launch;
   const isOption = /^-|\.conf$|:\/\//.test(rest[0] ?? '-');
   return { ...launch, argv: isOption ? [...image.cmd.slice(0, 1), ...rest] : rest, isPrepared: true };

@@ -50,6 +50,7 @@ const newAsks = defineTable<Ask>('containerd/asks');
 /** What is on the machine's disk: everything, as the shims keep running when containerd is stopped. */
 export interface ContainerdDisk {
   readonly disks?: ContainerdState['disks'];
+  readonly contents?: ContainerdState['contents'];
   readonly boots: number;
   readonly nextId: number;
   readonly images: Table<RuntimeImage>;
@@ -86,6 +87,7 @@ export function createContainerd(config: MachineConfig, disk: ContainerdDisk | u
     execs: newExecs(),
     followers: newFollowers(),
     pulls: newPulls(),
+    ...(disk?.contents && { contents: disk.contents }),
     ...(disk?.disks && { disks: disk.disks }),
     files: disk?.files ?? newFiles(),
     volumes: disk?.volumes ?? newVolumes(),
@@ -124,6 +126,7 @@ export function saveContainerd(state: ContainerdState): ContainerdDisk {
     podSubnet,
     memoryUsedBytes,
     ...(disks && { disks }),
+    ...(state.contents && { contents: state.contents }),
     ...(recentLoad && { recentLoad }),
     ...(state.connectionTable && { connectionTable: state.connectionTable }),
   };

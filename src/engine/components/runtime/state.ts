@@ -3,10 +3,12 @@ import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiResponse, WatchClosed, WatchEvents } from '../../api/client/messages.ts';
 import type { Table } from '../../kernel/table.ts';
 import type { Address, KernelBody } from '../../kernel/types.ts';
+import type { BuiltImage } from '../../os/cri/built-image.ts';
 import type { CniConfig, CniResult } from '../../os/cri/cni.ts';
 import type { DiskContent, DiskMount, DiskRead } from '../../os/cri/disks.ts';
 import type { RuntimeFault } from '../../os/cri/faults.ts';
 import type { MemoryHeld } from '../../os/cri/held-memory.ts';
+import type { ChangeImages } from '../../os/cri/images.ts';
 import type {
   ContainerConfig,
   ContainerStatus,
@@ -235,7 +237,10 @@ export interface ContainerdState {
   /** The id of the message that told of the last kubelet's end. */
   kubeletLostWith?: number;
   nextId: number;
+  /** By their full names. */
   readonly images: Table<RuntimeImage>;
+  /** By id, what is in those that have come from the laptop (built/store.ts). */
+  contents?: Readonly<Record<string, BuiltImage>>;
   readonly sandboxes: Table<Sandbox>;
   readonly containers: Table<Container>;
   readonly execs: Table<Exec>;
@@ -338,6 +343,7 @@ export type ContainerdBody =
   | DiskMount
   | DiskRead
   | CriRequest
+  | ChangeImages
   | WriteVolume
   | ResumeProbes
   | RuntimeFault

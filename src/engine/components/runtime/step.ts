@@ -90,6 +90,9 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return imageStatus(state, body, message);
     case 'pullImage':
       return pullImage(state, body, message);
+    case 'changeImages':
+      part('built-images').changeImages(state, body, env.wallNow);
+      return statusEffects(state);
     case 'createContainer':
       return createContainer(state, body, message, env);
     case 'startContainer':
@@ -312,7 +315,10 @@ function fullName(image: string): string {
 export function view(state: ContainerdState): ContainerdView {
   const running = state.containers.keysBy('running', 'yes').size;
   const images = [...state.images.keys()].slice(0, VIEW_MAX);
-  const assumedImages = images.filter((name) => needsOpenRegistry(name) && !givenImage(state.config, name));
+  const assumedImages = images.filter(
+    (name) =>
+      needsOpenRegistry(name) && !givenImage(state.config, name) && !state.contents?.[state.images.get(name)?.id ?? ''],
+  );
   return {
     images,
     ...(assumedImages.length > 0 && { assumedImages }),

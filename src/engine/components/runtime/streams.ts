@@ -3,7 +3,7 @@ import { isUnfinished } from '../../os/shell/interactive.ts';
 import type { ShellState } from '../../os/shell/state.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { filesOf, userOf } from './files.ts';
-import { imageNamed } from './images.ts';
+import { imageNamed, softwareName } from './images.ts';
 import type { Container, ContainerdState, Line, Session } from './state.ts';
 
 /** Ctrl-C, as a terminal sends it. */
@@ -17,7 +17,7 @@ export function promptOf(
 ): string {
   if (pending?.wait.for === 'line' && pending.wait.prompt) return pending.wait.prompt;
   const name = (frames[0]?.name ?? 'sh').replace(/.*\//, '');
-  const { image } = container.config;
+  const image = softwareName(container.config);
   const { uid } = userOf(container);
   const sign = uid === 0 ? '# ' : '$ ';
   if (name === 'bash') return `${userName(state, container, uid)}@${vars.HOSTNAME ?? ''}:${cwd}${sign}`;

@@ -1,6 +1,6 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
 import { parseImageReference } from './image-reference.ts';
-import { imageFor, versionOf } from './images.ts';
+import { imageFor, softwareName, versionOf } from './images.ts';
 import type { Behaviour } from './software/behaviour.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
 import { addressOf } from './system-files.ts';
@@ -13,7 +13,7 @@ export function placeholdersOf(state: ContainerdState, container: Container, at:
   const { config, podSandboxId, startedAt } = container;
   const sandbox = state.sandboxes.get(podSandboxId);
   const tag = (): string => {
-    const parsed = parseImageReference(config.image);
+    const parsed = parseImageReference(softwareName(config));
     return parsed.ok ? parsed.reference.tag : '';
   };
   const version = (): string => versionOf(imageFor(config), tag());

@@ -12,7 +12,7 @@ import { type EtcdToolWorld, etcdToolNamed, leadsToMachine } from './etcdctl.ts'
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
 import { codeFor, imageProgram } from './image-programs.ts';
-import { kubectlVersionOf } from './images.ts';
+import { kubectlVersionOf, softwareName } from './images.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { pidOffsetOf, processTable, unlistedProcessesOf } from './process-table.ts';
 import { neighboursOf, programsOf } from './processes.ts';
@@ -83,7 +83,8 @@ export function worldOf(
   assumptions: Assumption[],
 ): ContainerWorld {
   const { state, container, pid, hasOpenInput, signals } = context;
-  const { linux, image } = container.config;
+  const { linux } = container.config;
+  const image = softwareName(container.config);
   const files = filesOf(state, container, env.wallNow);
   const launch = launchOf(state, container, files);
   const isBusybox = launch.image.system === 'busybox' || launch.image.system === 'alpine';

@@ -39,3 +39,15 @@ export interface Layer {
   readonly files: Readonly<Record<string, FileRow>>;
   readonly sizeBytes: number;
 }
+
+/** What `docker build` has made, or the full name of an image of the catalogue. */
+export type ImageContent = BuiltImage | string;
+
+/** An image as a store has it. */
+export interface NamedImage {
+  /** `sha256:...` */
+  readonly id: string;
+  /** Full names such as `docker.io/library/hello:1`. An image that has lost its tags to a newer one has none. */
+  readonly names: readonly string[];
+  readonly content: ImageContent;
+}

@@ -1,4 +1,5 @@
 /** What the kubelet tells the runtime of a sandbox and of a container. Source: cri-api, runtime/v1/api.proto */
+import type { BuiltImage } from './built-image.ts';
 
 export interface PodSandboxConfig {
   /** The kubelet's `clusterDNS`, if it has read its configuration file. */
@@ -54,6 +55,8 @@ export interface ContainerConfig {
   readonly image: string;
   /** What a user has said that the image does, as JSON. Not in CRI. */
   readonly description?: string;
+  /** What `image` meant in the runtime's store when the container was created, unless that is the catalogue's. Not in CRI. */
+  readonly built?: BuiltImage;
   /** Overrides of entrypoint and cmd, with `$(VAR)` expanded; empty for the image's own. */
   readonly command: readonly string[];
   readonly args: readonly string[];

@@ -1,6 +1,7 @@
 /** The calls of CRI about images. */
 
 import type { BaseBody } from '../../kernel/types.ts';
+import type { NamedImage } from './built-image.ts';
 import type { CriResponse } from './response.ts';
 
 export interface ImageStatusRequest extends BaseBody {
@@ -45,4 +46,18 @@ export interface PullImageResponse extends CriResponse {
   readonly image?: RuntimeImage;
   /** What this model does not know of the image and stands in for, as a sentence. Not in CRI. */
   readonly note?: string;
+}
+
+/** What `ctr images import` and `crictl rmi` do on a node. It is not answered. */
+export interface ChangeImages extends BaseBody {
+  readonly type: 'changeImages';
+  readonly add?: readonly NamedImage[];
+  /** By their ids. */
+  readonly remove?: readonly string[];
+}
+
+declare module '../../kernel/types.ts' {
+  interface Bodies {
+    changeImages: ChangeImages;
+  }
 }

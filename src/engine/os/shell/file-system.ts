@@ -59,7 +59,7 @@ export interface DiskLocation {
   readonly key: string;
   /** What the image, the operating system or the kubelet has put there. */
   given(): Content | undefined;
-  /** It is a symbolic link of the kubelet. `given` and `usual` then describe its target. */
+  /** It is a symbolic link of an image or of the kubelet. For the kubelet's, `given` and `usual` describe the target. */
   link?(): string | undefined;
   /** Where that differs from root's 0644 or 0755. */
   usual?(isDirectory: boolean): Partial<Stat> | undefined;
@@ -82,6 +82,8 @@ export interface Layout {
   readonly user: User;
   /** Permissions hold this user back; root and the owner of the laptop may do anything. */
   readonly isRestricted?: boolean;
+  /** There are symbolic links among the given files. */
+  readonly hasLinks?: boolean | undefined;
   readonly now: number;
   place(path: string): DiskLocation;
   /** Asked only for a path that is not known. */
@@ -123,10 +125,11 @@ export function fileSystem(layout: Layout): FileSystem {
     return directory || '/';
   }
 
-  const followed = (path: string): string => (disk.has(HAS_LINKS) ? realPath(path) : path);
+  const hasLinks = (): boolean => layout.hasLinks || disk.has(HAS_LINKS);
+  const followed = (path: string): string => (hasLinks() ? realPath(path) : path);
   /** The directory is resolved, and the last name is not. */
   const entryOf = (path: string): string =>
-    disk.has(HAS_LINKS) ? absolute(realPath(above(path)), path.slice(path.lastIndexOf('/') + 1)) : path;
+    hasLinks() ? absolute(realPath(above(path)), path.slice(path.lastIndexOf('/') + 1)) : path;
   const following =
     <Rest extends unknown[], Result>(run: (path: string, ...rest: Rest) => Result) =>
     (path: string, ...rest: Rest): Result =>

@@ -1,15 +1,9 @@
 /** The images that Docker has on the laptop. */
-import type { BuiltImage } from '../../os/cri/built-image.ts';
+import { parseImageReference } from '../../components/runtime/image-reference.ts';
+import type { NamedImage } from '../../os/cri/built-image.ts';
 import type { Run } from '../laptop/program.ts';
 
-export interface LocalImage {
-  /** `sha256:...` */
-  readonly id: string;
-  /** Full names such as `docker.io/library/hello:1`. An image that has lost its tags to a newer one has none. */
-  readonly names: readonly string[];
-  /** What `docker build` has made, or the full name of the catalogue's image that was pulled. */
-  readonly content: BuiltImage | string;
-}
+export type LocalImage = NamedImage;
 
 const NOTE = 'docker/images';
 
@@ -27,4 +21,18 @@ export function* keepImage({ id, names, content }: LocalImage): Run<void> {
     names: [...one.names.filter((name) => !names.includes(name)), ...(one.id === id ? names : [])],
   }));
   yield { ask: 'remember', name: NOTE, value };
+}
+
+/** `docker.io/library/hello:latest` for `hello`; undefined for a text that is no valid reference. */
+export function fullName(text: string): string | undefined {
+  const parsed = parseImageReference(text);
+  return parsed.ok ? parsed.name : undefined;
+}
+
+/** By one of its names, or by the beginning of its id if no other begins so. */
+export function findImage(images: readonly LocalImage[], wanted: string): LocalImage | undefined {
+  const named = images.find(({ names }) => names.includes(fullName(wanted) ?? ''));
+  const [, digits] = /^(?:sha256:)?([0-9a-f]{4,64})$/.exec(wanted) ?? [];
+  const [found, another] = images.filter(({ id }) => digits !== undefined && id.startsWith(`sha256:${digits}`));
+  return named ?? (another ? undefined : found);
 }

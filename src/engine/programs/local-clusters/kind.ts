@@ -4,14 +4,12 @@ import { durationMs } from '../../api/go-duration.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { tagOf } from '../../os/node/patch-releases.ts';
-import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { OptionsError } from '../../setup/options.ts';
 import { type Run, readFile } from '../laptop/program.ts';
-import { NO_BUILDS } from '../laptop/programs/ssh.ts';
 import { fail } from '../node-tools/tool.ts';
 import {
   contextOf,
@@ -26,11 +24,13 @@ import {
 } from './cluster.ts';
 import { type KindConfig, readKindConfig } from './kind-config.ts';
 import { applyExtras } from './kind-extras.ts';
+import { loadDockerImages } from './kind-load.ts';
 
 const USAGE = `Usage:
   kind create cluster [--name NAME] [--config FILE] [--wait 60s]
   kind get clusters|nodes|kubeconfig [--name NAME]
   kind export kubeconfig [--name NAME]
+  kind load docker-image IMAGE... [--name NAME] [--nodes NODE,...]
   kind delete cluster [--name NAME]`;
 
 export const KIND: Usage = {
@@ -44,6 +44,7 @@ export const KIND: Usage = {
       commands: { clusters: {}, nodes: { options: 'n|name= A|all-clusters' }, kubeconfig: { options: 'n|name=' } },
     },
     export: { commands: { kubeconfig: { options: 'n|name= kubeconfig=' } } },
+    load: { commands: { 'docker-image': { options: 'n|name= nodes=', operands: MANY } } },
     delete: {
       commands: {
         cluster: { options: 'n|name= kubeconfig=' },
@@ -54,7 +55,6 @@ export const KIND: Usage = {
 };
 
 export function* kind(argv: readonly string[], io: Io): Run {
-  if (argv[1] === 'load' || argv[1] === 'build') throw new Failure(NO_BUILDS);
   const options = readCommandLine(argv, io, KIND);
   const { command, operands: names } = options;
   const given = options.value('name', 'n') || io.get('KIND_CLUSTER_NAME');
@@ -78,6 +78,8 @@ export function* kind(argv: readonly string[], io: Io): Run {
       if (command === 'get kubeconfig') return print(io, [adminConfig(SERVER, contextOf(meant)).trimEnd()]);
       yield* writeKubeconfig(io, meant, options.value('kubeconfig'));
       return fail(io, `Set kubectl context to "${contextOf(meant)}"`, 0);
+    case 'load docker-image':
+      return yield* loadDockerImages(io, options, name, meant !== null);
     case 'delete cluster':
       io.err(`Deleting cluster "${name}" ...`);
       return meant ? yield* remove(io, options) : 0;

@@ -50,7 +50,9 @@ declare module '../../kernel/parts.ts' {
 
 function answerersOf(kind: MachineQuery['kind']): Answerers {
   if (kind in ANSWERERS) return ANSWERERS;
-  return part(['machines', 'replaceCluster', 'docker'].includes(kind) ? 'local-clusters' : 'administration').answerers;
+  return part(
+    ['machines', 'replaceCluster', 'nodeImages', 'docker'].includes(kind) ? 'local-clusters' : 'administration',
+  ).answerers;
 }
 
 const ANSWERERS: Answerers = {
