@@ -11,6 +11,7 @@ import corefile from './parts/corefile.ts';
 import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
 import diagnosis from './parts/diagnosis.ts';
+import dockerBuild from './parts/docker-build.ts';
 import findingLines from './parts/finding-lines.ts';
 import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
@@ -52,6 +53,7 @@ export const PARTS: Parts = {
   'custom-resources': customResources,
   'database-clients': databaseClients,
   diagnosis,
+  'docker-build': dockerBuild,
   'server-startup': serverStartup,
   'finding-lines': findingLines,
   'flow-control': flowControl,

@@ -1,5 +1,6 @@
 /** Docker on the laptop, whose only containers are the cluster's machines. Source: docker/cli cli/command at v29 */
 
+import { part } from '../../kernel/parts.ts';
 import { NotModelled, OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
@@ -58,6 +59,7 @@ type Subcommand = (argv: readonly string[], io: Io<TerminalWorld>) => Run;
 /** The commands that read their own command lines, each by the first word after `docker`. */
 const SUBCOMMANDS: readonly (readonly [verbs: RegExp, run: Subcommand])[] = [
   // Building images.
+  [/^(build|buildx|builder)$/, (argv, io) => part('docker-build').dockerBuild(argv, io)],
   // Naming and moving images.
   // Running containers.
 ];
@@ -71,7 +73,7 @@ const OF_APPS = 'Your containers run in the cluster, so ask kubectl. `kubectl ge
  */
 const WITHOUT_IMAGES: readonly (readonly [verbs: RegExp, advice: string])[] = [
   [/^(run|create)$/, 'the cluster runs your containers. Use `kubectl run NAME --image=IMAGE`.'],
-  [/^(build|buildx|builder|commit|tag|push|save|load|rmi|history|image)$/, NO_BUILDS],
+  [/^(commit|tag|push|save|load|rmi|history|image)$/, NO_BUILDS],
   [/^pull$/, 'the nodes pull an image when a pod needs it, so you can skip this step.'],
   [/^images$/, 'only the nodes have images in this model. `ssh NODE crictl images` lists them.'],
   [/^log(in|out)$/, 'this model has no registry to log in to. For a pod, use `kubectl create secret docker-registry`.'],
@@ -85,7 +87,8 @@ const VERSION = 'Docker version 29.0.0 (a model of it, whose only containers are
 
 export function* docker(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const verb = argv[argv[1] === 'container' ? 2 : 1] ?? '';
-  const [, subcommand] = SUBCOMMANDS.find(([verbs]) => verbs.test(argv[1] ?? '')) ?? [];
+  const first = argv[1] === 'image' && argv[2] === 'build' ? 'build' : (argv[1] ?? '');
+  const [, subcommand] = SUBCOMMANDS.find(([verbs]) => verbs.test(first)) ?? [];
   if (subcommand && io.world.host === undefined) return yield* subcommand(argv, io);
   const [, advice] = WITHOUT_IMAGES.find(([verbs]) => verbs.test(verb)) ?? [];
   if (advice) throw new Failure(advice);

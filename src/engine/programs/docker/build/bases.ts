@@ -1,6 +1,7 @@
 /** The images that a build begins with. */
-import { imageDigest, imageOf, pullError } from '../../../components/runtime/images.ts';
+import { asBuilt } from '../../../components/runtime/built/image.ts';
 import { type ImageReference, parseImageReference } from '../../../components/runtime/image-reference.ts';
+import { imageOf, pullError } from '../../../components/runtime/images.ts';
 import type { BuiltImage, ImageConfig } from '../../../os/cri/built-image.ts';
 import { DEFAULT_PATH } from '../../../os/shell/state.ts';
 import { BuildError, inQuotes } from './build-error.ts';
@@ -16,10 +17,20 @@ export interface Base {
 }
 
 /** Where a build finds images by their full names: what was built, or the full name of one of the catalogue. */
-export type FindImage = (name: string) => { readonly content: BuiltImage | string; readonly isRemote: boolean } | undefined;
+export type FindImage = (
+  name: string,
+) => { readonly content: BuiltImage | string; readonly isRemote: boolean } | undefined;
 
 export const SCRATCH: Draft = {
-  config: { entrypoint: [], cmd: [], env: { PATH: DEFAULT_PATH }, workingDir: '', exposedPorts: [], volumes: [], labels: {} },
+  config: {
+    entrypoint: [],
+    cmd: [],
+    env: { PATH: DEFAULT_PATH },
+    workingDir: '',
+    exposedPorts: [],
+    volumes: [],
+    labels: {},
+  },
   layers: [],
 };
 
@@ -45,19 +56,12 @@ export function findBase(name: string, find: FindImage): Base | string {
   const { reference } = parseImageReference(content) as { reference: ImageReference };
   const refusal = found ? undefined : pullError(reference);
   if (refusal) return refusal.message.replace(/^.*?failed to resolve image: /, '');
-  const { name: short, entrypoint, cmd, env, ports, user, volume, version = '' } = imageOf(reference);
+  const { digest, config } = asBuilt(content);
+  const { known, name: short } = imageOf(reference);
   const more = MORE_CONFIG[short];
-  const variables = Object.entries(env).map(([key, value]) => [key, value.replace('{version}', version)]);
-  const config: ImageConfig = {
-    ...SCRATCH.config,
-    entrypoint,
-    cmd,
-    exposedPorts: ports.map((port) => `${port}/tcp`),
-    volumes: volume ? [volume] : [],
-    // The catalogue only assumes the user of an image that it does not know.
-    ...(user && (imageOf(reference).known || /nonroot/.test(reference.tag)) && { user }),
-    ...more,
-    env: { ...SCRATCH.config.env, ...Object.fromEntries(variables), ...more?.env },
-  };
-  return { name, digest: imageDigest(reference), image: { base: content, config, layers: [] }, isRemote };
+  // The catalogue only assumes the user of an image that it does not know.
+  const { user, ...rest } = config;
+  const hasUser = user !== undefined && (known || reference.tag.includes('nonroot'));
+  const inherited = { ...rest, ...(hasUser && { user }), ...more, env: { ...config.env, ...more?.env } };
+  return { name, digest, image: { base: content, config: inherited, layers: [] }, isRemote };
 }

@@ -12,7 +12,16 @@ import { readDockerfile } from './dockerfile.ts';
 import { type Cached, finished } from './layers.ts';
 import { INSTRUCTIONS_MAX, newestOf } from './limits.ts';
 import type { BuildRequest } from './part.ts';
-import { excerpt, failedStep, finalFrame, PLAIN_HEADING, plainLines, type Step, sizeText, warningLines } from './progress.ts';
+import {
+  excerpt,
+  failedStep,
+  finalFrame,
+  PLAIN_HEADING,
+  plainLines,
+  type Step,
+  sizeText,
+  warningLines,
+} from './progress.ts';
 import { PLATFORM, solve } from './solve.ts';
 
 export const CACHE = 'docker/build-cache';
@@ -63,14 +72,20 @@ interface Outcome {
   error?: BuildError;
 }
 
-function attempt(io: Io<TerminalWorld>, request: BuildRequest, definition: Definition, cache: Map<string, Cached>): Outcome {
+function attempt(
+  io: Io<TerminalWorld>,
+  request: BuildRequest,
+  definition: Definition,
+  cache: Map<string, Cached>,
+): Outcome {
   const { name, source, ignored } = definition;
   const { wallNow } = io.world;
   const details = [`transferring dockerfile: ${sizeText(Math.max(2, sizeOf(source ?? '')))}`];
   const steps: Step[] = [{ name: `[internal] load build definition from ${name}`, ms: 20, details }];
   const outcome: Outcome = { steps, assumptions: [] };
   try {
-    if (source === undefined) throw new BuildError(`failed to read dockerfile: open ${name}: no such file or directory`);
+    if (source === undefined)
+      throw new BuildError(`failed to read dockerfile: open ${name}: no such file or directory`);
     if (source === '') throw new BuildError('the Dockerfile cannot be empty');
     const dockerfile = readDockerfile(source);
     if (dockerfile.instructions.length > INSTRUCTIONS_MAX)
@@ -91,7 +106,11 @@ function attempt(io: Io<TerminalWorld>, request: BuildRequest, definition: Defin
     outcome.image = finished({ ...draft, config: { ...draft.config, labels } });
     outcome.warnings = warningsOf(dockerfile);
     const named = request.names.map((one) => `naming to ${one.replace(/:latest$/, '')}`);
-    steps.push({ name: 'exporting to image', ms: EXPORT_MS, details: ['exporting layers', `writing image ${outcome.image.id}`, ...named] });
+    steps.push({
+      name: 'exporting to image',
+      ms: EXPORT_MS,
+      details: ['exporting layers', `writing image ${outcome.image.id}`, ...named],
+    });
   } catch (error) {
     if (!(error instanceof BuildError)) throw error;
     outcome.error = error;
@@ -99,9 +118,9 @@ function attempt(io: Io<TerminalWorld>, request: BuildRequest, definition: Defin
   return outcome;
 }
 
-const pairsOf = (words: readonly string[] = [], valueOf: (name: string) => string | undefined): [string, string][] =>
+const pairsOf = (words: readonly string[] = [], lookUp: (name: string) => string | undefined): [string, string][] =>
   words.flatMap((word) => {
-    const [name = '', value = valueOf(name)] = word.split(/=(.*)/s);
+    const [name = '', value = lookUp(name)] = word.split(/=(.*)/s);
     return value === undefined ? [] : [[name, value]];
   });
 

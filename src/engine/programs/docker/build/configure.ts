@@ -19,7 +19,8 @@ type Change = readonly [to: Partial<ImageConfig>, shown: string];
 
 const listed = (words: readonly string[]): string => `[${words.map(inQuotes).join(' ')}]`;
 
-export const commandOf = ({ rest }: Instruction, shell: readonly string[]): string[] => execForm(rest) ?? [...shell, rest];
+export const commandOf = ({ rest }: Instruction, shell: readonly string[]): string[] =>
+  execForm(rest) ?? [...shell, rest];
 
 export function configure(instruction: Instruction, scope: Scope): Change {
   const { name, rest } = instruction;
@@ -62,7 +63,8 @@ export function configure(instruction: Instruction, scope: Scope): Change {
   }
 }
 
-const SIGNAL = /^([1-9]\d?|(SIG)?(HUP|INT|QUIT|ABRT|KILL|USR[12]|PIPE|ALRM|TERM|CONT|STOP|TSTP|WINCH|PWR|RTMIN(\+\d+)?))$/i;
+const SIGNAL =
+  /^([1-9]\d?|(SIG)?(HUP|INT|QUIT|ABRT|KILL|USR[12]|PIPE|ALRM|TERM|CONT|STOP|TSTP|WINCH|PWR|RTMIN(\+\d+)?))$/i;
 const RANGE_MAX = 1_000;
 
 /** Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert_expose.go */

@@ -91,7 +91,8 @@ export function openContainer(image: Draft, now: number, { user = ROOT, env = {}
   };
 }
 
-function containerOf({ base = 'scratch' }: Draft, now: number, user: User, env: Process['env'] = {}): Container {
+function containerOf(image: Draft, now: number, user: User, env: Process['env'] = {}): Container {
+  const { base = 'scratch' } = image;
   return {
     id: ID,
     podSandboxId: ID,
@@ -100,6 +101,8 @@ function containerOf({ base = 'scratch' }: Draft, now: number, user: User, env: 
       name: NAME,
       attempt: 0,
       image: base,
+      // The layers so far lie on its disk instead, where changes to them show.
+      built: { ...image, id: ID, digest: ID, layers: [] },
       command: [],
       args: [],
       workingDir: '',

@@ -25,7 +25,8 @@ export function copyStep(stage: StageBuilder, instruction: Instruction): FileSte
   const heredocs = [...instruction.heredocs];
   const items = operands.flatMap((operand): Item[] => {
     const heredoc = operand.startsWith('<<') ? heredocs.shift() : undefined;
-    if (heredoc) return [fileItem(heredoc.name, heredoc.expands ? stage.expand(heredoc.content, true) : heredoc.content)];
+    if (heredoc)
+      return [fileItem(heredoc.name, heredoc.expands ? stage.expand(heredoc.content, true) : heredoc.content)];
     const path = stage.expand(operand);
     if (REMOTE.test(path)) return [downloaded(stage, name, path)];
     const found = itemsOf(stage, flagOf(instruction, 'from'), path, excluded);

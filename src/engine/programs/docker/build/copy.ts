@@ -84,8 +84,10 @@ export function extracted(item: Item): Item {
   return rows.length === 0 ? item : { ...item, rows: [['', directory], ...rows] };
 }
 
+const refOf = (seed: string): string => sha256Base32(seed, 25).toLowerCase();
+
 export const notFound = (path: string, seed: string): string =>
-  `failed to calculate checksum of ref ${sha256Base32('builder', 25)}::${sha256Base32(seed, 25)}: ${inQuotes(path)}: not found`;
+  `failed to calculate checksum of ref ${refOf('builder')}::${refOf(seed)}: ${inQuotes(path)}: not found`;
 
 export function place({ files, put }: BuildContainer, items: readonly Item[], placing: Placing, now: number): void {
   const { destination, chown, chmod, keepsParents } = placing;

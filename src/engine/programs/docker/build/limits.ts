@@ -12,7 +12,8 @@ const TOO_LARGE =
   'an image can have 5,000 files and 10 MB of its own in this model. Leave out what it does not need, with a .dockerignore file.';
 
 export function checkSize(files: number, characters: number): void {
-  if (files > FILES_MAX || characters > CHARACTERS_MAX) throw new BuildError('the image is too large', undefined, TOO_LARGE);
+  if (files > FILES_MAX || characters > CHARACTERS_MAX)
+    throw new BuildError('the image is too large', undefined, TOO_LARGE);
 }
 
 const charactersOf = ({ files }: Layer): number =>

@@ -26,14 +26,20 @@ export const PLAIN_HEADING = '#0 building with "default" instance using docker d
 export function plainLines(step: Step, number: number): string[] {
   const { name, details = [], error, isCached, ms } = step;
   const end = error ? `ERROR: ${error}` : isCached ? 'CACHED' : `DONE ${seconds(ms)}`;
-  return ['', ...[name, ...details.map((one) => `${one} done`), ...logOf(step), end].map((line) => `#${number} ${line}`)];
+  return [
+    '',
+    ...[name, ...details.map((one) => `${one} done`), ...logOf(step), end].map((line) => `#${number} ${line}`),
+  ];
 }
 
 /** What stays on a terminal once the build is over. */
 export function finalFrame(steps: readonly Step[], columns: number): string[] {
   const row = (left: string, right: string): string => {
     const width = Math.max(20, columns - right.length - 2);
-    return `${left.replace(/\s*\n\s*/g, ' ').slice(0, width).padEnd(width)} ${right}`;
+    return `${left
+      .replace(/\s*\n\s*/g, ' ')
+      .slice(0, width)
+      .padEnd(width)} ${right}`;
   };
   const total = seconds(steps.reduce((sum, { ms }) => sum + ms, 0));
   return [
@@ -47,7 +53,12 @@ export function finalFrame(steps: readonly Step[], columns: number): string[] {
 
 const LAST_LINES = 10;
 
-export const failedStep = (step: Step): string[] => ['------', ` > ${step.name}:`, ...logOf(step).slice(-LAST_LINES), '------'];
+export const failedStep = (step: Step): string[] => [
+  '------',
+  ` > ${step.name}:`,
+  ...logOf(step).slice(-LAST_LINES),
+  '------',
+];
 
 /** The lines to blame, among their neighbours. */
 export function excerpt(name: string, source: string, [first, last]: Lines): string[] {

@@ -82,7 +82,17 @@ export const mountsOf = ({ flags }: Instruction): MountOptions[] =>
 
 /** Nobody gives a build secrets or an SSH agent here, so those are not mounted. */
 function mounted(stage: StageBuilder, options: MountOptions): Mount[] {
-  const { type = 'bind', from, src = '/', source = src, dst, destination = dst, target = destination, uid, gid } = options;
+  const {
+    type = 'bind',
+    from,
+    src = '/',
+    source = src,
+    dst,
+    destination = dst,
+    target = destination,
+    uid,
+    gid,
+  } = options;
   if (type === 'secret' || type === 'ssh') return [];
   if (!/^(bind|cache|tmpfs)$/.test(type)) throw new BuildError(`unsupported mount type ${inQuotes(type)}`);
   const path = absolute(stage.image.config.workingDir, stage.expand(target ?? '/'));

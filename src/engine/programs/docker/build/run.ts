@@ -1,7 +1,8 @@
 /** Runs the command of a RUN instruction to its end, on a clock of its own. */
-import { mix } from '../../../kernel/random.ts';
-import { part } from '../../../kernel/parts.ts';
+
 import { isLoopback } from '../../../components/runtime/software/behaviour.ts';
+import { part } from '../../../kernel/parts.ts';
+import { mix } from '../../../kernel/random.ts';
 import { isQuestion, type Question } from '../../../os/shell/network.ts';
 import { type ShellState, startShell } from '../../../os/shell/state.ts';
 import { baseName } from '../../../os/shell/tools/io.ts';

@@ -64,7 +64,9 @@ class Solver {
     const target = wanted ? this.stageNamed(wanted) : this.stages.at(-1);
     if (target === undefined) {
       const names = this.stages.flatMap(({ name }) => name ?? []);
-      throw new BuildError(`target stage ${inQuotes(wanted ?? '')} could not be found${suggestion(wanted ?? '', names)}`);
+      throw new BuildError(
+        `target stage ${inQuotes(wanted ?? '')} could not be found${suggestion(wanted ?? '', names)}`,
+      );
     }
     const order = this.needs(target, [], []);
     steps.push({ name: '[internal] load .dockerignore', ms: 0, details: [transferred(ignoreBytes)] });
@@ -128,7 +130,8 @@ class Solver {
 
   private build(stage: Stage): Result {
     const origin = this.baseOf(stage);
-    const total = stage.instructions.filter(({ name }) => CHANGES_FILES.test(name)).length + Number(typeof origin === 'string');
+    const total =
+      stage.instructions.filter(({ name }) => CHANGES_FILES.test(name)).length + Number(typeof origin === 'string');
     const label = this.stages.length > 1 ? `${this.nameOf(stage)} ` : '';
     let counted = 0;
     const count = (): string => `[${label}${String(++counted).padStart(String(total).length)}/${total}]`;
@@ -167,7 +170,10 @@ class Solver {
       const { files } = openContainer(image, 0);
       // The model does not list all that a base has in the system's directories.
       const mayBeInBase = (path: string): boolean => image.base !== undefined && OF_SYSTEM.test(path);
-      return { ...files, mayHave: (path) => mayLackFiles || mayBeInBase(path) || (typeof origin === 'string' && files.mayHave(path)) };
+      return {
+        ...files,
+        mayHave: (path) => mayLackFiles || mayBeInBase(path) || (typeof origin === 'string' && files.mayHave(path)),
+      };
     }
     const { context } = this.inputs;
     const note = (path: string, bytes: number): void => {

@@ -97,7 +97,13 @@ export class StageBuilder implements Result {
     const { name, rest } = instruction;
     const { session, shell, hasOwnCmd, image } = this;
     const { escapeCharacter, buildArgs, globalArgs } = session;
-    const scope = { config: image.config, shell, hasOwnCmd, escapeCharacter, expand: (text: string) => this.expand(text) };
+    const scope = {
+      config: image.config,
+      shell,
+      hasOwnCmd,
+      escapeCharacter,
+      expand: (text: string) => this.expand(text),
+    };
     const [to, shown] = configure(instruction, scope);
     if (name === 'ARG')
       for (const [key, value] of declaredArgs(rest, escapeCharacter, scope.expand)) {
@@ -134,7 +140,11 @@ export class StageBuilder implements Result {
       if (done === undefined) {
         step.ms = STEP_MS;
         const { files, mayLackFiles } = make(step);
-        done = { key: this.key, layer: newLayer(createdBy, now() + step.ms, files), ...(mayLackFiles && { mayLackFiles }) };
+        done = {
+          key: this.key,
+          layer: newLayer(createdBy, now() + step.ms, files),
+          ...(mayLackFiles && { mayLackFiles }),
+        };
       }
       this.addLayer(done.layer);
       checkLayers(this.image.layers);
