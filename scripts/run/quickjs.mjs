@@ -1,5 +1,5 @@
-// Makes the sandbox's interpreter out of QuickJS's build in plain JavaScript. Emscripten's loader is left out, because
-// it is asynchronous and hands the interpreter the real clock; src/engine/components/controllers/operator/sandbox/ takes its place.
+// Makes the interpreter of operators and Node.js apps out of QuickJS's build in plain JavaScript. Emscripten's loader is left out, because
+// it is asynchronous and hands the interpreter the real clock; src/engine/os/javascript/ takes its place.
 // Every loop of the interpreter burns fuel, so that regular expressions, sorting and long strings are limited too.
 // Its calls are counted as well, so that its stack is full at the same depth in every browser.
 // WebAssembly would need a looser Content-Security-Policy, and could not be counted in this way.
@@ -34,7 +34,7 @@ export function meteredQuickJS(source) {
   const metered = withDepth(functions, table).replaceAll('while(', 'while(--fuel<0&&outOfFuel(),');
   const imports = Object.entries(IMPORTS).map(([name, pattern]) => `${found(pattern, loader)}: host.${name}`);
   const exports = [
-    ...[...loader.matchAll(/b\._(QTS_\w+|malloc)=Y\.([\w$]+)/g)].map(([, name, short]) => [name, short]),
+    ...[...loader.matchAll(/b\._(QTS_\w+|malloc|free)=Y\.([\w$]+)/g)].map(([, name, short]) => [name, short]),
     ['initialize', found(/unshift\(b\.asm\.(\w+)\)/, loader)],
     ['stackSave', found(/var xa=Y\.(\w+),/, loader)],
     ['stackRestore', found(/,ya=Y\.(\w+),/, loader)],
@@ -45,7 +45,7 @@ var fuel = 0, depth = 0;
 var outOfFuel = host.outOfFuel, tooDeep = host.tooDeep;
 ${withFixedMemory(interpreter).replace(functions, () => metered)}
 const all = instantiate({ a: new Proxy({ ${imports.join(', ')} }, { get: (given, name) => given[name] ?? (() => 0) }) });
-return { ${exports.join(', ')}, fuelLeft: () => fuel, refuel: (amount) => { fuel = amount; depth = 0; } };
+return { ${exports.join(', ')}, table: all.${found(/"(\w+)":sa,/, interpreter)}, burn: (amount) => { if ((fuel -= amount) < 0) outOfFuel(); }, fuelLeft: () => fuel, refuel: (amount) => { fuel = amount; depth = 0; } };
 }`;
 }
 

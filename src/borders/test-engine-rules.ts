@@ -130,8 +130,9 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
     )
       return undefined;
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
-    if (specifier.startsWith('@jitl/quickjs-') && file.endsWith('/sandbox/quickjs.ts')) return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, yaml-nodes.ts and yq/nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm, QuickJS in sandbox/quickjs.ts, and no other package: not ${specifier}`;
+    if (specifier.startsWith('@jitl/quickjs-') && file === 'engine/os/javascript/quickjs.ts') return undefined;
+    if (specifier.startsWith('fflate/') && file === 'engine/programs/node/machine/pages.ts') return undefined;
+    return `the engine imports immer, js-yaml in api/yaml.ts, yaml-nodes.ts and yq/nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm and machine/pages.ts, QuickJS in javascript/quickjs.ts, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.

@@ -4,8 +4,9 @@ import { fromUtf8, isRawByte, utf8 } from '../../model/text/utf8.ts';
 export { base64Bytes, decodeBase64, fromUtf8, utf8 };
 
 /** The text's UTF-8 bytes in base64, as Secrets hold them. */
-export function encodeBase64(text: string): string {
-  const bytes = utf8(text);
+export const encodeBase64 = (text: string): string => base64OfBytes(utf8(text));
+
+export function base64OfBytes(bytes: Uint8Array): string {
   const signs = new Uint8Array(Math.ceil((bytes.length * 4) / 3));
   for (let index = 0; index < signs.length; index++) {
     // Each sign stands for six bits, which lie within two bytes.

@@ -3,23 +3,18 @@
  * run, and work is counted in turns of the interpreter's own loops, so a run ends alike on every machine.
  * @translate notes
  */
-import { fromUtf8, utf8 } from '../../../../../model/text/utf8.ts';
+import { fromUtf8 } from '../../../../../model/text/utf8.ts';
+import { copyOf, Interpreter, type MemoryImage, Stop } from '../../../../os/javascript/interpreter.ts';
+import type { Pointer } from '../../../../os/javascript/quickjs.ts';
 import { encoded } from './encode.ts';
 import { BASE64_CALLS } from './globals/base64.ts';
 import { type Job, LIMITS, type Printed, type Ran } from './job.ts';
 import { PRELUDE } from './prelude.ts';
-import { instantiate, type Pointer, type QuickJS } from './quickjs.ts';
 
 const FILE = 'controller.js';
 const STRICT = 8;
-/** The build's layout of memory: constants and variables, then a stack of 5 MiB, then the heap. */
-const STACK_BYTES = 5 * 2 ** 20;
-const MEMORY_BYTES = 6 * 2 ** 20 + LIMITS.memoryMiB * 2 ** 20;
 /** QuickJS stops between two instructions, and can then name the line. Inside a built-in function only this stops it. */
 const SPARE_FUEL = LIMITS.steps / 2;
-
-/** Thrown through the interpreter, whose state is of no further use. */
-class Stop extends Error {}
 
 const TOO_LONG = `the code was stopped after ${LIMITS.steps / 1e6} million steps; look for a loop that never ends`;
 const TOO_DEEP = 'the stack is full; look for a function that calls itself for ever';
@@ -29,9 +24,7 @@ const TOO_LARGE = `the result is larger than ${LIMITS.resultKiB} KiB`;
 const MOST_IMAGES = 4;
 
 /** All that a run continues from. */
-interface Image {
-  readonly statics: Uint8Array;
-  readonly heap: Uint8Array;
+interface Image extends MemoryImage {
   readonly fuel: number;
   readonly printed: readonly Printed[];
 }
@@ -43,18 +36,11 @@ export function run(job: Job): Ran {
   return sandbox.run(job);
 }
 
-class Sandbox {
-  private readonly bytes = new Uint8Array(MEMORY_BYTES);
-  private readonly words = new Int32Array(this.bytes.buffer);
-  private readonly quickJS: QuickJS;
-  private readonly context: Pointer;
+class Sandbox extends Interpreter {
   private readonly command: Pointer;
-  private readonly stackTop: Pointer;
   private readonly empty: Image;
   /** Only a cache: the memory after the top level of a code, which is the same each time unless it reads the clock. */
   private readonly evaluated = new Map<string, Image>();
-  /** The index of the word that says where the heap ends. */
-  private readonly heapEnd: number;
   private now = 0;
   private hasReadClock = false;
   private isOutOfMemory = false;
@@ -62,39 +48,12 @@ class Sandbox {
   private result = '';
 
   constructor() {
-    const stop = (why: string) => (): never => {
-      throw new Stop(why);
-    };
-    const quickJS = instantiate({
-      memory: { buffer: this.bytes.buffer },
-      callFunction: (_context, _self, _count, values) => this.emit(values),
-      shouldInterrupt: () => (this.isOutOfSteps ? 1 : 0),
-      now: () => {
-        this.hasReadClock = true;
-        return this.now;
-      },
-      // The time zone is UTC: of all fields, QuickJS reads only the offset.
-      localTime: (_low, _high, at) => void this.words.fill(0, at / 4, at / 4 + 10),
-      growMemory: () => {
-        this.isOutOfMemory = true;
-        return 0;
-      },
-      outOfFuel: stop(TOO_LONG),
-      tooDeep: stop(TOO_DEEP),
-      abort: stop(TOO_MUCH),
-      assertFailed: stop(TOO_MUCH),
-    });
-    this.quickJS = quickJS;
+    super(LIMITS, { tooLong: TOO_LONG, tooDeep: TOO_DEEP, tooMuch: TOO_MUCH });
+    const { quickJS } = this;
     quickJS.refuel(LIMITS.steps + SPARE_FUEL);
-    this.stackTop = quickJS.stackSave();
-    this.heapEnd = this.words.indexOf(this.stackTop);
-    quickJS.initialize();
-    const runtime = quickJS.QTS_NewRuntime();
-    quickJS.QTS_RuntimeSetMaxStackSize(runtime, LIMITS.stackKiB * 1024);
-    quickJS.QTS_RuntimeEnableInterruptHandler(runtime);
-    this.context = quickJS.QTS_NewContext(runtime, 0);
+    quickJS.QTS_RuntimeEnableInterruptHandler(this.runtime);
     const emit = quickJS.QTS_NewFunction(this.context, this.write('emit'), 2, 0, 1);
-    this.command = this.call(this.evaluate(PRELUDE, 'prelude'), emit);
+    this.command = this.call(this.evaluate(PRELUDE, 'prelude', STRICT), emit);
     quickJS.refuel(LIMITS.steps + SPARE_FUEL);
     this.empty = this.image();
   }
@@ -115,36 +74,37 @@ class Sandbox {
     }
   }
 
-  private image(): Image {
-    const { bytes, stackTop } = this;
-    return {
-      statics: bytes.slice(0, stackTop - STACK_BYTES),
-      heap: bytes.slice(stackTop, this.words[this.heapEnd]),
-      fuel: this.quickJS.fuelLeft(),
-      printed: [...this.printed],
-    };
+  protected override readClock(): number {
+    this.hasReadClock = true;
+    return this.now;
   }
 
-  private restore({ statics, heap, fuel, printed }: Image): void {
-    const { bytes, stackTop, quickJS } = this;
-    bytes.fill(0, stackTop, this.words[this.heapEnd]);
-    bytes.set(statics);
-    bytes.set(heap, stackTop);
-    this.clearStack();
-    quickJS.refuel(fuel);
+  protected override shouldInterrupt(): boolean {
+    return this.isOutOfSteps;
+  }
+
+  /** The code gets an exception, whose stack names the line. */
+  protected override runOutOfMemory(): void {
+    this.isOutOfMemory = true;
+  }
+
+  private image(): Image {
+    return { ...copyOf(this.viewMemory(this.heapEnd)), fuel: this.quickJS.fuelLeft(), printed: [...this.printed] };
+  }
+
+  private restore(image: Image): void {
+    const { fuel, printed } = image;
+    this.bytes.fill(0, this.heapStart, this.heapEnd);
+    this.restoreMemory(image);
+    this.quickJS.refuel(fuel);
     this.printed = [...printed];
     this.isOutOfMemory = false;
     this.hasReadClock = false;
   }
 
-  private clearStack(): void {
-    this.bytes.fill(0, this.stackTop - 2 * LIMITS.stackKiB * 1024, this.stackTop);
-    this.quickJS.stackRestore(this.stackTop);
-  }
-
   /** Runs the top level of the code, and returns what it threw. */
   private load(code: string): Pointer {
-    const thrown = this.quickJS.QTS_ResolveException(this.context, this.evaluate(code, FILE));
+    const thrown = this.quickJS.QTS_ResolveException(this.context, this.evaluate(code, FILE, STRICT));
     this.clearStack();
     if (thrown || this.hasReadClock || this.isOutOfMemory) return thrown;
     if (this.evaluated.size === MOST_IMAGES) this.evaluated.clear();
@@ -193,11 +153,11 @@ class Sandbox {
   }
 
   /** The sandbox calls `emit(channel, text)`. A value takes eight bytes. */
-  private emit(values: Pointer): Pointer {
+  protected override answerCall(_count: number, values: Pointer): Pointer {
     const { printed } = this;
     const channel = this.read(values);
     if (channel === 'btoa' || channel === 'atob') {
-      const text = JSON.parse(this.read(values + 8, MEMORY_BYTES)) as string;
+      const text = JSON.parse(this.read(values + 8, this.bytes.length)) as string;
       return this.string(JSON.stringify(BASE64_CALLS[channel](text)));
     }
     if (channel === 'result') this.result = this.read(values + 8);
@@ -214,36 +174,8 @@ class Sandbox {
     return this.call(this.command, this.string(command), value);
   }
 
-  private call(callee: Pointer, ...values: Pointer[]): Pointer {
-    const list = this.allocate(4 * values.length);
-    this.words.set(values, list / 4);
-    return this.quickJS.QTS_Call(this.context, callee, this.quickJS.QTS_GetUndefined(), values.length, list);
-  }
-
-  private evaluate(code: string, file: string): Pointer {
-    const bytes = utf8(code);
-    return this.quickJS.QTS_Eval(this.context, this.copy(bytes), bytes.length, this.write(file), 0, STRICT);
-  }
-
   private string(text: string): Pointer {
     return this.quickJS.QTS_NewString(this.context, this.write(text));
-  }
-
-  private write(text: string): Pointer {
-    return this.copy(utf8(text));
-  }
-
-  private copy(bytes: Uint8Array, more: ArrayLike<number> = [0]): Pointer {
-    const at = this.allocate(bytes.length + more.length);
-    this.bytes.set(bytes, at);
-    this.bytes.set(more, at + bytes.length);
-    return at;
-  }
-
-  private allocate(length: number): Pointer {
-    const at = this.quickJS.malloc(length);
-    if (at === 0) throw new Stop(TOO_MUCH);
-    return at;
   }
 
   private read(value: Pointer, mostBytes = LIMITS.resultKiB * 1024): string {

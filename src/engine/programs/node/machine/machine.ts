@@ -1,0 +1,133 @@
+/** Takes a process from one value to the next. */
+import type { NodeInput, NodeOutput, NodeSystem } from '../protocol.ts';
+import { digestOf } from './digest.ts';
+import { DRIVER } from './driver.ts';
+import { Journal } from './journal.ts';
+import { CREDIT, findKnown, isWorthAFingerprint, withEntry, withKnown } from './known.ts';
+import { type Entry, lastPointOf, type NodeMemory, sizeOf } from './memory.ts';
+import { NO_OUTPUT } from './output.ts';
+import { pagesOf } from './pages.ts';
+import type { Guest, Ran } from './runner.ts';
+import { Swapper } from './swapper.ts';
+
+export interface Advanced {
+  readonly memory: NodeMemory;
+  readonly output: NodeOutput;
+  /** The interpreter's work. A known answer takes none. */
+  readonly steps: number;
+}
+
+/** A tail becomes pages when it reaches any of these, which bound the time of a replay and the size of a snapshot. */
+const LONGEST_TAIL = { entries: 100, steps: 150_000_000, characters: 2_000_000 } as const;
+
+/** Each package in the base costs a new start. */
+const MOST_PRELOADED = 8;
+
+/** Abandons a start, so that it can begin again from a base with this package. */
+class PackageWanted extends Error {}
+
+export class Machine {
+  private readonly guest: Guest;
+  private swapper: Swapper | undefined;
+  private knownBuild: string | undefined;
+
+  constructor(guest: Guest) {
+    this.guest = guest;
+  }
+
+  get build(): string {
+    this.knownBuild ??= digestOf(DRIVER, this.guest.layer);
+    return this.knownBuild;
+  }
+
+  advance(memory: NodeMemory | undefined, input: NodeInput, system: NodeSystem): Advanced {
+    const text = JSON.stringify(input);
+    if (memory === undefined) return this.start(text, system);
+    if (memory.exitCode !== undefined) return { memory, output: { ...NO_OUTPUT, exitCode: memory.exitCode }, steps: 0 };
+    const known = findKnown(memory, text, system);
+    if (known) {
+      const tail = withEntry(memory, known.entry);
+      const credit = Math.min(CREDIT.most, memory.credit + CREDIT.perKnownAnswer);
+      const isSame = tail === memory.tail && credit === memory.credit;
+      return { memory: isSame ? memory : { ...memory, tail, credit }, output: JSON.parse(known.output), steps: 0 };
+    }
+    const journal = new Journal(system);
+    return this.after(memory, text, journal, this.load(memory).runner.run(text, journal));
+  }
+
+  /** Replicas and later versions of an app share the base with its packages, which only running it can name. */
+  private start(input: string, system: NodeSystem): Advanced {
+    for (let packages: readonly string[] = []; ; ) {
+      const origin = { id: digestOf(this.build, ...packages), bytes: 0 };
+      const memory = { build: this.build, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
+      const journal = new Journal(system);
+      const onPackage = (id: string): void => {
+        if (!journal.hasWritten && !packages.includes(id) && packages.length < MOST_PRELOADED)
+          throw new PackageWanted(id);
+      };
+      try {
+        return this.after(memory, input, journal, this.load(memory).runner.run(input, journal, onPackage));
+      } catch (error) {
+        if (!(error instanceof PackageWanted)) throw error;
+        packages = [...packages, error.message];
+      }
+    }
+  }
+
+  private load(memory: NodeMemory): Swapper {
+    this.swapper ??= new Swapper(this.guest);
+    this.swapper.load(memory);
+    return this.swapper;
+  }
+
+  /** The value of the process in the interpreter, which has just run an input. */
+  private after(before: NodeMemory, input: string, { answers }: Journal, { output, steps }: Ran): Advanced {
+    const { exitCode } = output;
+    if (exitCode !== undefined) {
+      const memory = { ...before, origin: { id: '', bytes: 0 }, tail: [], known: [], exitCode };
+      return { memory, output, steps };
+    }
+    const swapper = this.swapper as Swapper;
+    const { runner } = swapper;
+    const hasStarted = before.tail.length > 0 || before.origin.pages !== undefined;
+    const isExamined = hasStarted && isWorthAFingerprint(before, answers);
+    if (isExamined) runner.tidy();
+    const entry = {
+      input,
+      answers,
+      steps,
+      bytes: runner.usedBytes,
+      ...(isExamined && { fingerprint: runner.fingerprint() }),
+    };
+    const tail = withEntry(before, entry);
+    const credit = Math.min(CREDIT.most, before.credit + (isExamined ? -CREDIT.perFingerprint : CREDIT.perRun));
+    const memory = { ...before, tail, known: withKnown(before, entry, output), credit };
+    // A process that is back in an earlier state continues from that one's memory, and not from the interpreter's.
+    if (tail.length <= before.tail.length) return { memory, output, steps };
+    const renewed = isLong(tail) ? renew(memory, swapper) : memory;
+    swapper.hold(lastPointOf(renewed).id);
+    return { memory: renewed, output, steps };
+  }
+}
+
+function isLong(tail: readonly Entry[]): boolean {
+  return (
+    tail.length >= LONGEST_TAIL.entries ||
+    tail.reduce((sum, { steps }) => sum + steps, 0) >= LONGEST_TAIL.steps ||
+    tail.reduce((sum, entry) => sum + sizeOf(entry), 0) >= LONGEST_TAIL.characters
+  );
+}
+
+/** Turns the tail into pages. */
+function renew(memory: NodeMemory, swapper: Swapper): NodeMemory {
+  const { runner } = swapper;
+  const { id, fingerprint } = lastPointOf(memory);
+  runner.tidy();
+  const origin = {
+    id: digestOf(id),
+    bytes: runner.usedBytes,
+    pages: pagesOf(runner.view(), swapper.baseOf(memory.packages)),
+    ...(fingerprint !== undefined && { fingerprint }),
+  };
+  return { ...memory, origin, tail: [] };
+}
