@@ -3,6 +3,7 @@ import { openTerminal, pane, toolTab } from './dock.ts';
 import { findings } from './findings.ts';
 import { asReturning, typeLine } from './free-play.ts';
 import { button, service, terminalOutput } from './locators.ts';
+import { SERVE_SITE } from './served-site.ts';
 import { like, say } from './words.ts';
 
 const browser = (page: Page) => pane(page, 'browser');
@@ -41,7 +42,7 @@ test('a node port is offered, says which pod has answered, and explains a failur
   await expect(browser(page)).toContainText('has no ready endpoints');
 });
 
-test('`open` shows a forwarded port, whose page runs nothing and loads nothing', async ({ page }) => {
+test('`open` shows a forwarded port, whose page runs nothing and reaches only the model', async ({ page }) => {
   const away = 'http://localhost:9/spy';
   const html = [
     `<meta http-equiv=refresh content="0;url=${away}"><link rel=prefetch href=${away}><link rel=stylesheet href=${away}>`,
@@ -57,13 +58,36 @@ test('`open` shows a forwarded port, whose page runs nothing and loads nothing',
   await startWeb(page, `${pages}; kubectl port-forward web 8080:80 & sleep 1; open http://localhost:8080`);
   await expect(shown(page).getByRole('heading')).toHaveCSS('color', 'rgb(1, 2, 3)');
   await expect(browser(page)).toContainText(like('browser.answeredBy', { pod: 'web' }));
+  await expect(browser(page)).toContainText(say('browser.noScripts'));
   await shown(page).getByRole('button').click();
+  await expect(browser(page)).toContainText(say('browser.notForwarded', { port: 9 }));
+  await button(page, say('browser.back')).last().click();
   await shown(page).getByRole('link').click();
   await expect(shown(page).getByText('Second')).toBeVisible();
   await button(page, say('browser.back')).last().click();
   await expect(shown(page).getByRole('heading')).toBeVisible();
   expect(asked.filter((url) => /spy|two\.html/.test(url))).toEqual([]);
   await expect(page).not.toHaveTitle('1');
+});
+
+test('a page gets its styles and pictures from its pod, and sends its forms there', async ({ page }) => {
+  await asReturning(page);
+  await page.goto('index.html?seed=1');
+  await openTerminal(page);
+  await typeLine(page, SERVE_SITE);
+  await expect(shown(page).getByRole('heading')).toHaveCSS('color', 'rgb(1, 2, 3)');
+  await expect(shown(page).getByRole('heading')).toHaveCSS('background-image', /^url\("data:image\/svg\+xml/);
+  await expect(shown(page).getByAltText('dot')).toHaveJSProperty('naturalWidth', 1);
+  await browser(page)
+    .getByText(say('browser.missing', { count: 1 }))
+    .click();
+  await expect(browser(page)).toContainText(`/gone.png ${say('browser.status', { status: 404 })}`);
+  await shown(page).getByRole('textbox').fill('a b');
+  await page.keyboard.press('Enter');
+  await expect(browser(page)).toContainText('/echo?append=a+b');
+  await button(page, say('browser.back')).last().click();
+  await shown(page).getByRole('button', { name: 'Post' }).click();
+  await expect(browser(page)).toContainText('Type: application/x-www-form-urlencoded');
 });
 
 test('an Ingress and a load balancer are offered, and lead to the pod', { tag: '@long' }, async ({ page }) => {

@@ -3,6 +3,7 @@ import { findFirefox } from '../scripts/run/browser.mjs';
 import { type Firefox, launchFirefox } from './firefox.ts';
 import {
   applyManifest,
+  browseSite,
   EMBEDDINGS,
   firstVisitToReload,
   openChallenge,
@@ -33,6 +34,9 @@ test.describe('in Firefox', () => {
     firstVisitToReload(firefox, host),
   );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(firefox, host));
+  test('the Browser shows a site, and follows its link and form', { tag: '@long' }, ({ host }) =>
+    browseSite(firefox, host),
+  );
   test('a challenge of Learn opens', { tag: '@long' }, ({ host }) => openChallenge(firefox, host));
   test('the single file works from file://, with the terminal and Learn', { tag: '@long' }, () =>
     useSingleFile(firefox),

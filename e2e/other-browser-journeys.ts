@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { test as base, expect } from '@playwright/test';
 import { click, hasText, isShown, KEYS, named, type OtherBrowser, takeClock, type, until } from './other-browser.ts';
+import { SERVE_SITE } from './served-site.ts';
 import { isShortened } from './shortened.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
 import { clustersOfTab } from './stored-clusters.ts';
@@ -40,6 +41,24 @@ async function runPod(browser: OtherBrowser): Promise<void> {
   await advanceUntil(isShown(TYPED_POD));
   await type(browser, COMMAND_LINE, `kubectl get pod typed -o jsonpath=phase:{.status.phase}${KEYS.enter}`);
   await advanceUntil(hasText('phase:Running'));
+}
+
+export async function browseSite(browser: OtherBrowser, host: Host): Promise<void> {
+  await browser.open(`${await strictSite(host)}index.html?seed=1`);
+  const advanceUntil = await takeClock(browser);
+  await click(browser, starting('dock.tools.terminal'));
+  await type(browser, COMMAND_LINE, `${SERVE_SITE}${KEYS.enter}`);
+  const find = (selector: string): string =>
+    `document.querySelector('iframe')?.contentDocument?.querySelector('${selector}')`;
+  await advanceUntil(`${find('img')}?.naturalWidth === 1`);
+  expect(await browser.evaluate(`getComputedStyle(${find('h1')}).color`)).toBe('rgb(1, 2, 3)');
+  await browser.evaluate(`${find('a')}.click()`);
+  await until(browser, hasText('Path: /echo?link'));
+  await click(browser, pattern`^${say('browser.back')}$`);
+  await until(browser, `Boolean(${find('button + button')})`);
+  await browser.evaluate(`${find('button + button')}.click()`);
+  await until(browser, hasText('Type: application/x-www-form-urlencoded'));
+  expect(await browser.evaluate('document.title')).not.toBe('ran');
 }
 
 export async function firstVisitToReload(browser: OtherBrowser, host: Host): Promise<void> {

@@ -2,6 +2,7 @@ import { findWebKitDriver } from '../scripts/run/browser.mjs';
 import type { OtherBrowser } from './other-browser.ts';
 import {
   applyManifest,
+  browseSite,
   EMBEDDINGS,
   firstVisitToReload,
   openChallenge,
@@ -28,6 +29,9 @@ test.describe('in WebKit', () => {
     firstVisitToReload(webKit, host),
   );
   test('a manifest is written and applied', { tag: '@long' }, ({ host }) => applyManifest(webKit, host));
+  test('the Browser shows a site, and follows its link and form', { tag: '@long' }, ({ host }) =>
+    browseSite(webKit, host),
+  );
   test('a challenge of Learn opens', { tag: '@long' }, ({ host }) => openChallenge(webKit, host));
   test('a figure is recorded with a script of another origin', { tag: '@long' }, ({ host }) =>
     playFigure(webKit, host),

@@ -20,11 +20,11 @@ export function createCluster(session: Session, options: ClusterOptions, start: 
 const closeBranchNotice = ({ past }: Session): void => past.setState({ begun: undefined });
 
 /** Sends an act to the cluster; when it is refused, a notice says why. */
-export async function attempt(session: Session, input: Act): Promise<void> {
+export async function attempt(session: Session, input: Act, joins?: boolean): Promise<void> {
   const { source, view } = session;
   view.setState({ refusal: null });
   closeBranchNotice(session);
-  const { error } = await source.input(input);
+  const { error } = await source.input(input, joins);
   if (error !== undefined) view.setState({ refusal: { act: input.act, message: error.message } });
 }
 

@@ -7,13 +7,13 @@ import { useSession } from '../../session/context.ts';
 import { Addresses } from './Addresses.tsx';
 import { Answered, Failed, StatusLine } from './Answered.tsx';
 import styles from './Browser.module.css';
-import { browse, browserStore, goBack } from './browse.ts';
+import { browse, browserStore, goBack, reload } from './browse.ts';
 import { TEXT } from './text.ts';
 
 /** Shows what an address of the laptop or the cluster answers, and which pod that was. */
 export function Browser(): ReactNode {
   const session = useSession();
-  const { answer, isLoading } = useStore(browserStore(session));
+  const { answer, served, isLoading } = useStore(browserStore(session));
   const wanted = useStore(wantedAddress(session), ({ address }) => address);
   useEffect(() => {
     if (wanted === undefined || wantedAddress(session).getState().address === undefined) return;
@@ -26,7 +26,7 @@ export function Browser(): ReactNode {
         <AddressBar />
       </ToolHeader>
       <div className={styles.answer} aria-busy={isLoading}>
-        {answer?.page && <Answered address={answer.address} page={answer.page} />}
+        {answer?.page && <Answered page={answer.page} served={served} />}
         <div aria-live="polite" className={answer?.page ? undefined : styles.start}>
           {answer?.page && <StatusLine answer={answer} page={answer.page} />}
           {answer && !answer.page && <Failed answer={answer} />}
@@ -49,7 +49,7 @@ function AddressBar(): ReactNode {
       onSubmit={(event) => {
         event.preventDefault();
         setEdited(undefined);
-        void browse(session, typed ?? address);
+        void (typed === undefined ? reload(session) : browse(session, typed));
       }}
     >
       <Button

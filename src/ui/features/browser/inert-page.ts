@@ -1,72 +1,103 @@
-/** Rebuilds a page that a pod has served from a list of elements and attributes that neither run nor load anything. */
-
-const ELEMENTS = new Set(
-  `a abbr address article aside b blockquote br button caption center cite code col colgroup dd del details div dl dt em
-  fieldset figcaption figure font footer h1 h2 h3 h4 h5 h6 header hr i img input ins kbd label legend li main mark nav ol
-  option p pre q s samp section select small span strong sub summary sup table tbody td textarea tfoot th thead time tr tt
-  u ul var`.split(/\s+/),
-);
-/** What is inside these is no text of the page. Of any other element that is not listed, the content is kept. */
-const WITHOUT_CONTENT = new Set(
-  'audio embed iframe math noembed noframes object script style svg template title video'.split(' '),
-);
-const ATTRIBUTES = new Set(
-  `align alt bgcolor border cellpadding cellspacing checked class color colspan dir disabled height hidden id lang open
-  placeholder rowspan selected size start title valign value width`.split(/\s+/),
-);
-const INPUT_TYPES = /^(text|submit|button|checkbox|radio|number|hidden)$/i;
-const LOADING = /@(import|font-face)\b[^;{]*(;|\{[^}]*\})|url\(\s*(?!['"]?data:)[^)]*\)/gi;
+/** Builds a served page in a frame. The real browser learns none of its addresses, so it can neither go there nor prefetch them. */
+import { type Files, pictureAt, withFiles } from './css.ts';
+import { visitOf } from './forms.ts';
+import type { Visit } from './request.ts';
+import { type ServedElement, type ServedPage, sheetsOf } from './served-page.ts';
 
 /**
  * Fills an empty document, whose own policy forbids all loading. Styles go through the CSSOM, which is not subject to
- * the policy that it inherits from Orrery's page. `follow` gets the target of a link that is clicked.
+ * the policy that it inherits from Orrery's page. `follow` gets the request of a link or a form. The returned function
+ * shows the files that have arrived, and keeps what the reader has typed.
  */
-export function fillWith(target: Document, html: string, follow: (href: string) => void): void {
-  const source = new DOMParser().parseFromString(withoutStyles(html), 'text/html');
-  const view = target.defaultView;
-  if (view === null) return;
-  target.adoptedStyleSheets = [...source.querySelectorAll('noembed')].map(({ textContent }) => {
-    const sheet = new view.CSSStyleSheet();
-    sheet.replaceSync(textContent.replace(LOADING, ''));
-    return sheet;
-  });
-
-  const copyOf = (node: Node): (Node | string)[] => {
-    if (node instanceof Text) return [node.data];
-    if (!(node instanceof Element) || WITHOUT_CONTENT.has(node.localName)) return [];
-    const name = node.localName === 'form' ? 'div' : node.localName;
-    if (!ELEMENTS.has(name)) return [...node.childNodes].flatMap(copyOf);
-    return [filled(target.createElement(name), node)];
-  };
-  const filled = (copy: HTMLElement, element: Element): HTMLElement => {
-    for (const { name, value } of element.attributes) if (isKept(name, value)) copy.setAttribute(name, value);
-    copy.style.cssText = element.getAttribute('data-style')?.replace(LOADING, '') ?? '';
-    const href = element.localName === 'a' ? element.getAttribute('href') : null;
-    if (href !== null) makeLink(copy, href, follow);
-    for (const child of [...element.childNodes].flatMap(copyOf)) copy.append(child);
+export function fillWith(target: Document, page: ServedPage, follow: (visit: Visit) => void): (files: Files) => void {
+  const served = new Map<HTMLElement | SVGElement, ServedElement>();
+  const copyOf = (element: ServedElement | string): Node | string => {
+    if (typeof element === 'string') return element;
+    const { name, isSvg, attributes, children } = element;
+    const copy = isSvg ? target.createElementNS('http://www.w3.org/2000/svg', name) : target.createElement(name);
+    served.set(copy, element);
+    for (const [key, value] of attributes) copy.setAttribute(key, value);
+    if (name === 'a' && element.target !== undefined) makeLink(copy, element.target, page, follow);
+    if (name === 'form') makeForm(copy as HTMLFormElement, served, page, follow);
+    if (name === 'input') restrict(copy as HTMLInputElement);
+    // All at once, because a form's field hides the method that has its name.
+    const content = target.createDocumentFragment();
+    for (const child of children) content.append(copyOf(child));
+    copy.append(content);
     return copy;
   };
-  target.body = filled(target.createElement('body'), source.body);
+  target.documentElement.replaceWith(copyOf(page.root));
+  target.defaultView?.scrollTo(0, 0);
+  scrollToFragment(target, page.address);
+  return (files) => {
+    for (const [copy, element] of served) showFiles(copy, element, page.base, files);
+    const view = target.defaultView;
+    if (view === null) return;
+    target.adoptedStyleSheets = sheetsOf(page, files).map((css) => {
+      const sheet = new view.CSSStyleSheet();
+      sheet.replaceSync(css);
+      return sheet;
+    });
+  };
 }
 
-/** Under other names, the parser does not report them as violations of the page's policy. */
-const withoutStyles = (html: string): string =>
-  html
-    .replace(/<(\/?)style\b/gi, '<$1noembed')
-    .replace(/<base\b/gi, '<br hidden')
-    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/(?<=[\s"'])style(?=\s*=)/gi, 'data-style'));
-
-function isKept(name: string, value: string): boolean {
-  if (name === 'src') return /^data:image\//i.test(value);
-  return name === 'type' ? INPUT_TYPES.test(value) : ATTRIBUTES.has(name);
+function showFiles(
+  copy: HTMLElement | SVGElement,
+  { name, style, picture }: ServedElement,
+  base: string,
+  files: Files,
+): void {
+  if (style) Reflect.set(Object.getPrototypeOf(copy), 'style', withFiles(style, base, files), copy);
+  const found = picture && name !== 'form' && pictureAt(picture.reference, base, files);
+  if (!found) return;
+  const attribute = name === 'image' ? 'href' : picture.size ? 'srcset' : 'src';
+  if (!['img', 'image', 'input'].includes(name)) copy.style.backgroundImage ||= `url(${JSON.stringify(found)})`;
+  else if (!copy.hasAttribute(attribute))
+    copy.setAttribute(attribute, picture.size ? `${found} ${picture.size}` : found);
 }
 
-/** The real browser never learns the target, so it can neither go there nor prefetch it. */
-function makeLink(link: HTMLElement, href: string, follow: (href: string) => void): void {
+/** A served page gets neither the reader's files nor the passwords that their browser has saved. */
+function restrict(input: HTMLInputElement): void {
+  input.setAttribute('autocomplete', input.type === 'password' ? 'new-password' : 'off');
+  if (input.type === 'file') input.disabled = true;
+}
+
+function addressOf(reference: string, base: string): string | undefined {
+  const url = URL.canParse(reference, base) ? new URL(reference, base) : undefined;
+  return url && /^https?:$/.test(url.protocol) ? url.href : undefined;
+}
+
+function scrollToFragment(target: Document, address: string): void {
+  const id = new URL(address).hash.slice(1);
+  const place = id === '' ? undefined : (target.getElementById(id) ?? target.getElementsByName(id)[0]);
+  // `scrollIntoView` would scroll Orrery's page too.
+  if (place) target.defaultView?.scrollBy(0, Element.prototype.getBoundingClientRect.call(place).top);
+}
+
+function makeLink(link: Element, reference: string, page: ServedPage, follow: (visit: Visit) => void): void {
   link.setAttribute('href', 'about:srcdoc#');
   link.addEventListener('click', (event) => {
     event.preventDefault();
-    if (href.startsWith('#')) link.ownerDocument.getElementById(href.slice(1))?.scrollIntoView();
-    else if (!/^\s*(javascript|mailto|tel|data):/i.test(href)) follow(href);
+    const address = addressOf(reference, page.base);
+    if (address?.startsWith(page.address.replace(/(#.*)?$/, '#'))) scrollToFragment(link.ownerDocument, address);
+    else if (address !== undefined) follow({ address });
+  });
+}
+
+function makeForm(
+  form: HTMLFormElement,
+  served: ReadonlyMap<Element, ServedElement>,
+  page: ServedPage,
+  follow: (visit: Visit) => void,
+): void {
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    const button = event.submitter ? served.get(event.submitter) : undefined;
+    const setting = (key: 'target' | 'method' | 'encoding'): string | undefined =>
+      button?.[key] ?? served.get(form)?.[key];
+    const address = addressOf(setting('target') || page.address, page.base);
+    const fields = [...new FormData(form, event.submitter)].map(([name, value]) => [name, String(value)] as const);
+    if (address !== undefined)
+      follow(visitOf({ address, method: setting('method'), encoding: setting('encoding'), fields }));
   });
 }

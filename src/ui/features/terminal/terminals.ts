@@ -4,6 +4,7 @@ import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { askForForwards, openInBrowser } from '../../session/browser.ts';
 import { attempt } from '../../session/cluster.ts';
+import { draftsStore, type FileTab } from '../../session/drafts.ts';
 import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import { hasReaderPaused } from '../../session/reader-pause.ts';
@@ -29,8 +30,15 @@ interface Terminals {
   readonly size?: TerminalSize;
   /** A command that waits to be put at the prompt, for the reader to change. */
   readonly offered?: string;
-  /** Where the text of a terminal ended when the reader last typed something. */
-  readonly typedAt?: { readonly terminal: string; readonly end: number };
+  readonly typedAt?: Typed;
+}
+
+/** What the reader has last typed, where the text of the terminal ended then, and what the editor had. */
+interface Typed {
+  readonly terminal: string;
+  readonly end: number;
+  readonly line: string;
+  readonly tabs: readonly FileTab[];
 }
 
 export const terminalsStore = perSession(() =>
@@ -45,10 +53,10 @@ export const terminalsStore = perSession(() =>
   }),
 );
 
-/** Does something at a terminal, and sees to it that an answer comes although the clock is paused. */
-export async function act(session: Session, input: Extract<Act, { terminal: string }>): Promise<void> {
+/** Does something at a terminal, and sees to it that an answer comes although the clock is paused. It may join the act before it. */
+export async function act(session: Session, input: Extract<Act, { terminal: string }>, joins?: boolean): Promise<void> {
   if (!session.source.isConnected()) return;
-  const done = attempt(session, input);
+  const done = attempt(session, input, joins);
   if (hasReaderPaused(session) || !guideOf(session)?.ownsPause) session.source.answerCommand?.(input.terminal);
   else if (!session.playback.getState().playing) session.source.play();
   await done;
@@ -61,7 +69,8 @@ export async function act(session: Session, input: Extract<Act, { terminal: stri
 export function type(session: Session, text: string): void {
   const { current: terminal, size, shown } = terminalsStore(session).getState();
   const end = shown?.id === terminal ? shown.from + shown.text.length : 0;
-  terminalsStore(session).setState({ typedAt: { terminal, end } });
+  const { tabs } = draftsStore(session).getState();
+  terminalsStore(session).setState({ typedAt: { terminal, end, line: text, tabs } });
   const input = { act: 'type', terminal, text, ...(size && { size }) } as const;
   // A lesson marks what has been typed, so there every command belongs to the run.
   const guide = guideOf(session);

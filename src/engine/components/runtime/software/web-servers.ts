@@ -1,3 +1,4 @@
+import { fromUtf8 } from '../../../../model/text/utf8.ts';
 import type { Failure as RequestFailure, SlowedBy } from '../../../../model/views/users.ts';
 import { sizeOf } from '../../../os/shell/bulk.ts';
 import { formatDate } from '../../../os/shell/date.ts';
@@ -125,11 +126,22 @@ export function serveFiles(
   return answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
 }
 
+/** Source: nginx/nginx conf/mime.types */
 const TYPES: Readonly<Record<string, string>> = {
+  avif: 'image/avif',
   css: 'text/css',
+  gif: 'image/gif',
+  ico: 'image/x-icon',
+  jpeg: 'image/jpeg',
+  jpg: 'image/jpeg',
   js: 'application/javascript',
   json: 'application/json',
+  pdf: 'application/pdf',
+  png: 'image/png',
+  svg: 'image/svg+xml',
   txt: 'text/plain',
+  webp: 'image/webp',
+  xml: 'text/xml',
 };
 const httpDate = (at: number): string => formatDate(at, '%a, %d %b %Y %T GMT');
 
@@ -142,11 +154,13 @@ export function withHeaders(
 ): HttpAnswer {
   const size = sizeOf(body);
   const isFile = writtenAt !== undefined;
-  const isHtml = /\.html?$/.test(file) || (!isFile && body.startsWith('<'));
+  const isHtml = /\.html?$/i.test(file) || (!isFile && body.startsWith('<'));
   const all = {
     ...(server && { Server: server }),
     Date: httpDate(now),
-    'Content-Type': isHtml ? 'text/html' : (TYPES[file.replace(/.*\./, '')] ?? 'application/octet-stream'),
+    'Content-Type': isHtml
+      ? 'text/html'
+      : (TYPES[file.replace(/.*\./, '').toLowerCase()] ?? 'application/octet-stream'),
     'Content-Length': String(size),
     ...(isFile && { 'Last-Modified': httpDate(writtenAt) }),
     Connection: 'keep-alive',
@@ -165,7 +179,7 @@ function fileAt(
   withoutIndex: number,
   { read, list }: FileRequest,
 ): HttpAnswer {
-  const path = absolute('/', given);
+  const path = absolute('/', decoded(given));
   for (const name of given.endsWith('/') ? index : ['', ...index]) {
     const body = read(absolute(path, name));
     if (body !== undefined) return { status: 200, body, file: absolute(path, name) };
@@ -175,6 +189,17 @@ function fileAt(
   const items = names.toSorted().map((name) => `<li><a href="${name}">${name}</a></li>\n`);
   return { status: 200, body: `<h1>Directory listing</h1>\n<ul>\n${items.join('')}</ul>\n` };
 }
+
+/** A browser writes the spaces and other letters in a file's name as `%20` and the like. Dots and slashes stay as they are. */
+const decoded = (path: string): string =>
+  path.replace(/(%(?!2[ef])[\da-f]{2})+/gi, (all) =>
+    fromUtf8(
+      all
+        .split('%')
+        .slice(1)
+        .map((hex) => Number.parseInt(hex, 16)),
+    ),
+  );
 
 /** An exact match, else the first expression, else the longest prefix. Source: nginx.org/en/docs/http/request_processing.html */
 function locationOf(sites: readonly Site[], { path, host, port }: FileRequest): Location | undefined {

@@ -17,6 +17,15 @@ it('the Browser learns which pod is behind a forwarded port', () => {
   expect(cluster.laptop().forwards).toEqual({ 8080: web });
 });
 
+it('a picture arrives with its type and with all its bytes', () => {
+  const bytes = btoa(String.fromCharCode(...Array.from({ length: 512 }, (_, i) => (i * 7) % 256)));
+  run(`echo ${bytes} | base64 -d | kubectl exec -i web -- sh -c 'cat > "/usr/share/nginx/html/my café.PNG"'`);
+  const printed = run('curl -si localhost:8080/my%20caf%C3%A9.PNG | base64 -w0');
+  const [head, body] = atob(printed.replace('Handling connection for 8080', '').trim()).split(/\n\n(.*)/s);
+  expect(head).toContain('Content-Type: image/png\nContent-Length: 512');
+  expect(btoa(body ?? '')).toBe(bytes);
+});
+
 it('behind an Ingress, that is the app and not the controller', () => {
   run('kubectl apply -f examples/install/ingress-nginx.yaml; kubectl create service clusterip web --tcp=80');
   run('kubectl wait -A --for=condition=Ready pod -l app.kubernetes.io/component=controller --timeout=2m');
