@@ -2,6 +2,7 @@ import { isRunText } from '../../../model/runs/run.ts';
 import { decodeFile } from '../../../model/text/decode-text.ts';
 import { beginsAsList, isFromCluster } from '../../../own-app/shared/dump-files.ts';
 import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
+import { whyTooLarge } from '../../../words/files.ts';
 import { chooseFile } from '../../kit/files.ts';
 import { isLessonText } from '../../kit/lesson-signs.ts';
 import { readTextFile } from '../../kit/read-file.ts';
@@ -11,6 +12,7 @@ import type { Session } from '../../session/session.ts';
 import { openEditorWith } from '../../session/view.ts';
 import { isComposeText } from '../coach/compose.ts';
 import { type FoundFile, openImport, repositoryOf, withProgress } from '../import/open.ts';
+import { copyWhole } from '../import/project-files.ts';
 import { loadRunText } from '../runs/runs.ts';
 import { chosenFiles, droppedFiles } from './folders.ts';
 import { laptopStore } from './laptop-files.ts';
@@ -57,7 +59,7 @@ async function open(session: Session, find: () => Promise<readonly FoundFile[]>)
     const [path, compose = ''] = (!hasObjects && files.find(([, text]) => isComposeText(text))) || [];
     const read = decodeFile(compose);
     if (path !== undefined && 'text' in read) openText(session, read.text, path);
-    else openImport(session, repository);
+    else openImport(session, repository, found);
   } catch (error) {
     // The file was moved since it was chosen, or may not be read.
     if (!(error instanceof DOMException)) throw error;
@@ -93,6 +95,9 @@ async function openOne(session: Session, found: FoundFile): Promise<void> {
   const { name, size } = file;
   if (isHandIn(await file.slice(0, 200).text())) return mark(session, [found]);
   if (size > MOST_RUN_BYTES) return refuse(session, TEXT.tooBig(name));
+  // The editor cannot show a picture, but an app can serve it.
+  if (/^image\/(?!svg)/.test(file.type))
+    return (await copyWhole(session, [found])) ? undefined : refuse(session, whyTooLarge(name, MOST_FILE_BYTES));
   const read = await readTextFile(file);
   if ('problem' in read) return refuse(session, read.problem);
   if (isRunText(read.text)) return loadRunText(session, read.text, name);

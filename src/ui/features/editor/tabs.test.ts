@@ -71,6 +71,11 @@ it.each([
   ['deploy.sh', '#!/bin/sh\nkubectl apply -f - <<EOF\napiVersion: v1\n', 'text'],
   ['app/Dockerfile', '', 'dockerfile'],
   ['server.js', '', 'javascript'],
+  ['package.json', '{ "name": "hello" }', 'json'],
+  ['pod.json', '{ "apiVersion": "v1" }', 'yaml'],
+  ['index.html', '', 'html'],
+  ['app.py', 'kind: str', 'python'],
+  ['main.go', '', 'go'],
 ])('knows what kind of file %s is', (name, text, kind) => {
   expect(kindOfFile(name, text)).toBe(kind);
 });

@@ -15,6 +15,7 @@ import parts from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
 import { Choices } from './Choices.tsx';
 import { EmptyChoice, SizeChoice } from './ClusterChoice.tsx';
+import { CopyProject } from './CopyProject.tsx';
 import { carryOut, copyToTerminal, type Imported, openInEditor } from './carry-out.ts';
 import { expectedCluster, isLoose, type Situation, type Wishes } from './destination.ts';
 import styles from './Import.module.css';
@@ -108,6 +109,7 @@ function ImportForm({ repository, present }: FormProps): ReactNode {
       <Plan plan={plan} choice={choice} onChoice={setChoice}>
         <SizeChoice plan={plan} situation={situation} onWishes={setWishes} />
       </Plan>
+      <CopyProject />
       {problem}
       {plan.sources.length > 0 && (
         <div className={`${parts.buttons} ${parts.stays}`}>

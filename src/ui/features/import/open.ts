@@ -29,7 +29,9 @@ interface Reading {
 
 /** `seq` makes each one new. Until there is a repository, the dialog shows how many of its files have been read. */
 export const importStore = perSession(() =>
-  createImmerStore<{ repository?: Repository; reading?: Reading; seq: number }>({ seq: 0 }),
+  createImmerStore<{ repository?: Repository; found?: readonly FoundFile[]; reading?: Reading; seq: number }>({
+    seq: 0,
+  }),
 );
 
 const SHOWN_AFTER_MS = 300;
@@ -59,14 +61,14 @@ export async function withProgress<T>(
   }
 }
 
-export function openImport(session: Session, repository: Repository): void {
-  importStore(session).setState(({ seq }) => ({ repository, seq: seq + 1 }));
+export function openImport(session: Session, repository: Repository, found?: readonly FoundFile[]): void {
+  importStore(session).setState(({ seq }) => ({ repository, found, seq: seq + 1 }));
   session.view.setState({ dialog: 'import' });
 }
 
 export function closeImport(session: Session): void {
   session.view.setState({ dialog: null });
-  importStore(session).setState({ repository: undefined });
+  importStore(session).setState({ repository: undefined, found: undefined });
 }
 
 export async function repositoryOf(
