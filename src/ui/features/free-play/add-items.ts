@@ -43,6 +43,13 @@ export function addItems(session: Session): MenuItem[] {
     kind('ingress'),
     kind('configMap'),
     kind('secret'),
+    {
+      id: 'project',
+      group: own,
+      label: TEXT.add.project,
+      hint: 'Dockerfile',
+      run: () => void import('../own-project/add-project.ts').then(({ addProject }) => addProject(session)),
+    },
     form(own, 'image', 'Deployment'),
     { id: 'yaml', group: own, label: TEXT.add.yaml, run: () => runAction(session, 'tab-yaml') },
     { id: 'repository', group: own, label: TEXT.add.repository, run: () => runAction(session, 'import') },

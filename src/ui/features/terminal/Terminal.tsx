@@ -16,6 +16,7 @@ import { TerminalBar } from './TerminalBar.tsx';
 import { act, followEngine, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 import { takeTypedAhead } from './type-ahead.ts';
+import { UnsavedBar } from './UnsavedBar.tsx';
 
 const FileEditor = lazy(() => import('./FileEditor.tsx'));
 
@@ -71,6 +72,7 @@ export function Terminal({ marked, takesFocus = true, turn, old, below }: Termin
         </Boundary>
         <DownloadBar />
         <PausedBar />
+        <UnsavedBar />
         {below}
       </div>
       <TerminalBar />

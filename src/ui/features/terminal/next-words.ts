@@ -23,7 +23,7 @@ const FLAGS: Readonly<Record<string, string>> = {
 };
 
 const IN_CONTAINER = ['ls', 'cat', 'printenv', 'hostname', 'curl', 'touch'];
-const PROGRAM = /^(kubectl|curl|helm|ssh|cat|ls|echo|crictl|etcdctl|systemctl|journalctl) /;
+const PROGRAM = /^(kubectl|curl|helm|ssh|cat|ls|echo|crictl|etcdctl|systemctl|journalctl|docker|kind|minikube) /;
 const MOST_COMPLETIONS = 40;
 const PATH = /(?<=^|[\s"'])(\/[\w-]+(\.\w+)*)+/g;
 const MOST_PATHS = 6;

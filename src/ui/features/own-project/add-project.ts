@@ -1,0 +1,56 @@
+/** What "Your own app" in the Add menu does. */
+import type { Node, Service } from '../../../model/api/generated/types.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { MEDIUM } from '../../kit/use-media.ts';
+import { attemptAll } from '../../session/cluster.ts';
+import { arrange, showTool } from '../../session/dock.ts';
+import { withPanes } from '../../session/dock-state.ts';
+import { draftsStore } from '../../session/drafts.ts';
+import { preferences } from '../../session/preferences.ts';
+import type { Session } from '../../session/session.ts';
+import { openPath, pathsOnLaptop } from '../editor/laptop-files.ts';
+import { freePath } from '../editor/tabs.ts';
+import { progressStore } from './progress.ts';
+import { filesOf, type Project, wayTo } from './project.ts';
+
+const FIRST_PORT = 30080;
+/** Of the window's height. It has room for the whole of server.js. */
+const DOCK_SHARE = 0.36;
+
+export async function addProject(session: Session): Promise<void> {
+  const project = await newProject(session);
+  const files = filesOf(project);
+  const refusal = await attemptAll(
+    session,
+    files.map((file) => ({ act: 'saveFile', ...file })),
+  );
+  if (refusal !== undefined) return session.view.setState({ refusal: { act: 'saveFile', message: refusal } });
+  for (const { path } of files) await openPath(session, path);
+  draftsStore(session).setState({ active: files[0]?.path });
+  progressStore(session).setState({ project, step: 0 });
+  if (matchMedia(MEDIUM).matches) {
+    if (!preferences.getState().dockHeight) preferences.setState({ dockHeight: Math.round(DOCK_SHARE * innerHeight) });
+    arrange(session, (dock) => withPanes(dock, ['editor', 'terminal', 'browser'], 'terminal'));
+  } else showTool(session, 'terminal', false);
+}
+
+/** Its name and its port are those that no file, draft or object has. */
+async function newProject(session: Session): Promise<Project> {
+  const { mirror } = session;
+  const paths = [
+    ...(await pathsOnLaptop(session)),
+    ...draftsStore(session)
+      .getState()
+      .tabs.map(({ path }) => path),
+  ];
+  const services = mirror.keysOfKind('Service');
+  const taken = new Set([
+    ...paths.map((path) => path.split('/')[0]),
+    ...[...mirror.keysOfKind('Deployment'), ...services].map((key) => splitKey(key).name),
+  ]);
+  const ports = services.flatMap((key) => mirror.object<Service>(key)?.spec?.ports ?? []);
+  let nodePort = FIRST_PORT;
+  while (ports.some((port) => port.nodePort === nodePort)) nodePort++;
+  const way = wayTo(mirror.keysOfKind('Node').flatMap((key) => mirror.object<Node>(key) ?? []));
+  return { name: freePath('hello', (name) => taken.has(name)), nodePort, way };
+}

@@ -1,0 +1,118 @@
+/** The small app that Add writes to the laptop, and the commands that take it to the cluster. */
+import type { Node } from '../../../model/api/generated/types.ts';
+import { sh } from '../../../model/text/shell-word.ts';
+
+export interface Project {
+  /** Of its folder in the home directory, its image, its Deployment and its Service. */
+  readonly name: string;
+  readonly nodePort: number;
+  readonly way: Way;
+}
+
+/** How an image gets to the nodes. `cluster` is kind's name or minikube's profile. */
+export type Way = { readonly tool: 'kind' | 'minikube'; readonly cluster: string } | { readonly tool: 'registry' };
+
+export interface Step {
+  readonly id: 'build' | 'rebuild' | 'load' | 'push' | 'apply' | 'update' | 'open' | 'reopen';
+  readonly line: string;
+}
+
+export const STEPS_IN_ROUND = 4;
+
+export function wayTo(nodes: readonly Node[]): Way {
+  const profile = nodes.map(({ metadata }) => metadata.labels?.['minikube.k8s.io/name']).find(Boolean);
+  if (profile) return { tool: 'minikube', cluster: profile };
+  const cluster = nodes.map(({ spec }) => /^kind:\/\/\w+\/([^/]+)/.exec(spec?.providerID ?? '')?.[1]).find(Boolean);
+  return cluster ? { tool: 'kind', cluster } : { tool: 'registry' };
+}
+
+const imageOf = ({ name, way }: Project, version: number): string =>
+  `${way.tool === 'registry' ? 'ttl.sh/' : ''}${name}:${version}`;
+
+/** Steps count from 0 and never end: each round makes a new version. */
+export function stepOf(project: Project, index: number): Step {
+  const { name, nodePort, way } = project;
+  const version = 1 + Math.floor(index / STEPS_IN_ROUND);
+  const image = imageOf(project, version);
+  const isFirst = version === 1;
+  const steps: readonly Step[] = [
+    { id: isFirst ? 'build' : 'rebuild', line: `docker build -t ${image} ~/${name}` },
+    { id: way.tool === 'registry' ? 'push' : 'load', line: lineToNodes(way, image) },
+    isFirst
+      ? { id: 'apply', line: `kubectl apply -f ~/${name}/app.yaml` }
+      : { id: 'update', line: `kubectl set image deploy/${name} app=${image}` },
+    {
+      id: isFirst ? 'open' : 'reopen',
+      line: `kubectl rollout status deploy/${name} && open http://localhost:${nodePort}`,
+    },
+  ];
+  return steps[index % STEPS_IN_ROUND] as Step;
+}
+
+function lineToNodes(way: Way, image: string): string {
+  if (way.tool === 'registry') return sh`docker push ${image}`;
+  const choice = way.cluster === way.tool ? [] : [way.tool === 'kind' ? '--name' : '-p', way.cluster];
+  return way.tool === 'kind'
+    ? sh`kind load docker-image ${image} ${choice}`
+    : sh`minikube image load ${image} ${choice}`;
+}
+
+const SERVER = `const http = require('http');
+const os = require('os');
+const port = process.env.PORT || 8080;
+
+const server = http.createServer((req, res) => {
+  res.end(\`Hello from \${os.hostname()}\\n\`);
+});
+
+server.listen(port, () => console.log(\`Listening on \${port}\`));
+process.on('SIGTERM', () => server.close());
+`;
+
+const DOCKERFILE = `FROM node:22-alpine
+WORKDIR /app
+COPY server.js .
+EXPOSE 8080
+CMD ["node", "server.js"]
+`;
+
+const manifestOf = (project: Project): string => `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: ${project.name}
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app: ${project.name}
+  template:
+    metadata:
+      labels:
+        app: ${project.name}
+    spec:
+      containers:
+        - name: app
+          image: ${imageOf(project, 1)}
+          ports:
+            - containerPort: 8080
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: ${project.name}
+spec:
+  type: NodePort
+  selector:
+    app: ${project.name}
+  ports:
+    - port: 80
+      targetPort: 8080
+      nodePort: ${project.nodePort}
+`;
+
+/** Their paths begin in the home directory. */
+export const filesOf = (project: Project): readonly { readonly path: string; readonly text: string }[] => [
+  { path: `${project.name}/server.js`, text: SERVER },
+  { path: `${project.name}/Dockerfile`, text: DOCKERFILE },
+  { path: `${project.name}/app.yaml`, text: manifestOf(project) },
+];
