@@ -32,6 +32,16 @@ const VALUES: Readonly<Record<string, string>> = {
   cascade: 'background foreground orphan',
 };
 
+/** By the words before them. The commands themselves are in parts that may not be loaded. */
+const IMAGE_COMMANDS: ReadonlyMap<string, string> = new Map([
+  [
+    'docker',
+    'build cp exec history images inspect login logout logs port ps pull push restart rm rmi run start stop tag volume',
+  ],
+  ['kind load', 'docker-image'],
+  ['minikube image', 'load ls'],
+]);
+
 /** What the last word of a line may become: a program, a file, or for kubectl a verb, kind, name, namespace or flag. */
 export function completions(context: CompletionContext, line: string): readonly string[] {
   const words = (line.split(/[|;&(`]/).at(-1) ?? '')
@@ -61,6 +71,8 @@ function candidates(
     ];
   if (program === 'ssh') return namesOf(context, 'node', '');
   if (program === 'kubectl' || program === 'k') return forKubectl(context, args, word);
+  const commands = IMAGE_COMMANDS.get([program, ...args].join(' '));
+  if (commands !== undefined) return commands.split(' ');
   return (program === 'helm' ? part('helm').completions(args, word) : undefined) ?? filesFor(context, word);
 }
 

@@ -13,7 +13,7 @@ import { stepOf } from './project.ts';
 import { TEXT } from './text.ts';
 
 /** Offers the next command for the reader's own app, below the terminal. */
-export default function NextCommand(): ReactNode {
+export function NextCommand(): ReactNode {
   const session = useSession();
   const store = progressStore(session);
   const { project, step } = useStore(store);

@@ -1,21 +1,26 @@
 /** What "Your own app" in the Add menu does. */
+import { flushSync } from 'react-dom';
 import type { Node, Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { MEDIUM } from '../../kit/use-media.ts';
 import { attemptAll } from '../../session/cluster.ts';
-import { arrange, showTool } from '../../session/dock.ts';
+import { arrange, closeDock, showTool } from '../../session/dock.ts';
 import { withPanes } from '../../session/dock-state.ts';
 import { draftsStore } from '../../session/drafts.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { openPath, pathsOnLaptop } from '../editor/laptop-files.ts';
 import { freePath } from '../editor/tabs.ts';
+import { terminalsStore } from '../terminal/terminals.ts';
+import { NextCommand } from './NextCommand.tsx';
 import { progressStore } from './progress.ts';
 import { filesOf, type Project, wayTo } from './project.ts';
 
 const FIRST_PORT = 30080;
-/** Of the window's height. It has room for the whole of server.js. */
-const DOCK_SHARE = 0.36;
+/** Of the window's height. The usual dock would leave the terminal five lines. */
+const DOCK_SHARE = 0.34;
+/** The editor needs room for three tabs. */
+const PANE_SHARES = '36 35 29';
 
 export async function addProject(session: Session): Promise<void> {
   const project = await newProject(session);
@@ -28,10 +33,21 @@ export async function addProject(session: Session): Promise<void> {
   for (const { path } of files) await openPath(session, path);
   draftsStore(session).setState({ active: files[0]?.path });
   progressStore(session).setState({ project, step: 0 });
-  if (matchMedia(MEDIUM).matches) {
-    if (!preferences.getState().dockHeight) preferences.setState({ dockHeight: Math.round(DOCK_SHARE * innerHeight) });
-    arrange(session, (dock) => withPanes(dock, ['editor', 'terminal', 'browser'], 'terminal'));
-  } else showTool(session, 'terminal', false);
+  terminalsStore(session).setState({ footer: NextCommand });
+  if (matchMedia(MEDIUM).matches) showSideBySide(session);
+  else showTool(session, 'terminal', false);
+}
+
+/** Sizes that the reader has chosen stay as they are. */
+function showSideBySide(session: Session): void {
+  const { dockHeight, paneShares } = preferences.getState();
+  // The dock takes its height when it opens.
+  if (!dockHeight) flushSync(() => closeDock(session));
+  preferences.setState({
+    dockHeight: dockHeight || Math.round(DOCK_SHARE * innerHeight),
+    paneShares: paneShares || PANE_SHARES,
+  });
+  arrange(session, (dock) => withPanes(dock, ['editor', 'terminal', 'browser'], 'terminal'));
 }
 
 /** Its name and its port are those that no file, draft or object has. */

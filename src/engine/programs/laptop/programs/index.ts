@@ -26,6 +26,7 @@ const HELP = `A shell on a laptop beside the cluster. Try:
   ls ~/examples            manifests to apply
   vi web.yaml              opens the editor
   helm create shop         a chart to install
+  docker build -t app .    your own image
   ssh kind-worker          a shell on a node
   undo                     takes back a change
 Pipes, loops, curl, jq, grep and watch work.

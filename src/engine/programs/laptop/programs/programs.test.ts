@@ -107,6 +107,9 @@ it.each([
   ['kubectl get po --namespace=kube-s', ['--namespace=kube-system']],
   ['kubectl drain --ignore-d', ['--ignore-daemonsets']],
   ['kubectl apply -f examples/deb', ['examples/debug/']],
+  ['docker pu', ['pull', 'push']],
+  ['docker build exa', ['examples/']],
+  ['kind load ', ['docker-image']],
 ])('Tab after "%s"', (line, words) => expect(cluster.completions('1', line)).toEqual(words));
 
 describe('the shell of the laptop', () => {
