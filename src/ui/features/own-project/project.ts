@@ -27,7 +27,7 @@ export function wayTo(nodes: readonly Node[]): Way {
 }
 
 const imageOf = ({ name, way }: Project, version: number): string =>
-  `${way.tool === 'registry' ? 'ttl.sh/' : ''}${name}:${version}`;
+  `${way.tool === 'registry' ? 'registry.example.com/' : ''}${name}:${version}`;
 
 /** Steps count from 0 and never end: each round makes a new version. */
 export function stepOf(project: Project, index: number): Step {
