@@ -52,6 +52,7 @@ const IN_PARTS = {
   routing: 'gateway-controller envoy-gateway nginx-gateway ingress-nginx metallb-controller metallb-speaker',
   'optional-components': 'cloud cloud-controller-manager cluster-autoscaler metrics-server',
   operators: 'operator',
+  'docker-run': 'dockerd',
 } as const;
 
 for (const [where, names] of Object.entries(IN_PARTS))

@@ -12,6 +12,7 @@ import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
 import diagnosis from './parts/diagnosis.ts';
 import dockerBuild from './parts/docker-build.ts';
+import dockerRun from './parts/docker-run.ts';
 import findingLines from './parts/finding-lines.ts';
 import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
@@ -55,6 +56,7 @@ export const PARTS: Parts = {
   diagnosis,
   'docker-build': dockerBuild,
   'server-startup': serverStartup,
+  'docker-run': dockerRun,
   'finding-lines': findingLines,
   'flow-control': flowControl,
   'full-api': fullApi,

@@ -39,7 +39,7 @@ describe('in the terminal', () => {
     ['kubectl exec cook -- ls -l /pocket', '# → «stolen-coins»'],
     ['kubectl logs shop', '# → «shop 1.0 is listening on port 8080»'],
     ['kubectl exec shop -- curl -s localhost:8080', '# → «Welcome to the shop»'],
-    ['docker run nginx', '«the cluster runs your containers.'],
+    ['docker compose up', '«Compose is not part of this model.'],
     ['terraform apply', 'orrery: «terraform is not available here. «A cluster is running already,'],
     ['sudo -u ada ls', 'orrery: ««sudo as a user other than root» is not modelled»'],
     ['git clone --help', '«git clone takes '],

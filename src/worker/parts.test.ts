@@ -205,6 +205,7 @@ const INPUTS: readonly Act[] = [
   typed('kubectl label ns default pod-security.kubernetes.io/warn=restricted; kubectl get deviceclasses'),
   typed('helm create shop; tar czf shop.tgz shop; helm install shop shop.tgz'),
   typed('kind get nodes'),
+  typed('docker run -d -p 8081:80 nginx'),
   typed('kubectl create job once --image=busybox:1.37 -- true'),
   typed('kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'),
   typed('ssh kind-worker "touch /etc/kubernetes/manifests/x; systemctl restart kubelet; crictl ps"'),

@@ -87,7 +87,7 @@ const API_SERVER = 'apiserver';
 const API_PORT = 6443;
 /** One server stands for all of the internet. What it says does no harm in a script or a configuration. */
 const WORLD = 'world';
-const OF_WORLD: HttpAnswer = {
+export const OF_WORLD: HttpAnswer = {
   status: 200,
   body: '# A stand-in: this simulated cluster does not reach the internet.\n',
   headers: STAND_IN,

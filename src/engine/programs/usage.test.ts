@@ -4,7 +4,8 @@ import { wordsOf } from '../os/shell/tools/io.ts';
 import { MANY, type Usage } from '../os/shell/tools/usage.ts';
 import { programs } from '../parts/terminal.ts';
 import { typist } from '../testing/typist.ts';
-import { DOCKER } from './docker/index.ts';
+import { DOCKER } from './docker/commands.ts';
+import { OWN_COMMANDS } from './docker/run/index.ts';
 import { COMMANDS } from './helm/commands/table.ts';
 import { GLOBAL_FLAGS, IGNORED_FLAGS, ownFlags } from './helm/flags.ts';
 import { GIT } from './laptop/programs/git.ts';
@@ -20,6 +21,7 @@ import { SYSTEMCTL } from './node-tools/systemd.ts';
 /** Each tool's usage, and the folder of its code. */
 const TOOLS: readonly (readonly [name: string, usage: Usage, folder: string])[] = [
   ['docker', DOCKER, 'docker'],
+  ['docker', OWN_COMMANDS, 'docker/run'],
   ['git', GIT, 'laptop/programs'],
   ['kind', KIND, 'local-clusters'],
   ['minikube', MINIKUBE, 'local-clusters'],

@@ -38,6 +38,8 @@ export interface PortRequest {
   readonly path: string;
   /** The API server's address, if that acts as a proxy. A forwarded port is asked from inside the pod. */
   readonly client?: string;
+  /** TCP if absent. */
+  readonly transport?: 'udp' | 'sctp';
 }
 
 /** A piece of an answer that comes while it is made: of a log that is followed, or of a session in a container. */

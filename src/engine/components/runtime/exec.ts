@@ -51,7 +51,7 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
   if (probe && imageFor(row.config).isAssumedHealthy) return answer({});
   const missing = missingProgram(state, row, command, env);
   if (missing) return answer({ error: missing, exitCode: 126 });
-  const environment = environmentOf(state, row);
+  const environment = Object.assign(environmentOf(state, row), request.env);
 
   const shell = withSize(shellOf(request, environment), session?.size);
   const key = String(state.nextId++);
@@ -61,7 +61,7 @@ export function execSync(state: ContainerdState, request: ExecSync, message: Mes
     containerId,
     from: message.from,
     requestId,
-    shell: { ...shell, outs, cwd: row.config.workingDir || '/', pid, lastPid: pid, asker: pid },
+    shell: { ...shell, outs, cwd: request.cwd ?? (row.config.workingDir || '/'), pid, lastPid: pid, asker: pid },
     wait: { for: 'time', until: env.now },
     lines: [],
     ...(isTyped && { isTyped }),

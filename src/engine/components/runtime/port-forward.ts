@@ -12,7 +12,7 @@ export function portForward(
   env: Env,
 ): Effect[] {
   const { port } = http;
-  const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, !http.client);
+  const row = listenerOf(state.containers.by('sandbox', podSandboxId), port, env.now, !http.client, http.transport);
   const request = { headers: { 'user-agent': 'curl/8.14.1' }, client: '127.0.0.1', ...http };
   if (row) return answerKubelet(state, row, { for: 'portForward', key: row.id, request, from, requestId }, env);
   const error = `dial tcp4 127.0.0.1:${port}: connect: connection refused`;

@@ -49,7 +49,7 @@ export function systemFile(
 /** What kind's nodes have in their own /etc/resolv.conf. */
 export const NODE_DNS: DnsConfig = { servers: [NODE_NAME_SERVER], searches: [], options: ['ndots:0'] };
 
-const LOCAL_HOSTS = `127.0.0.1\tlocalhost
+export const LOCAL_HOSTS = `127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
 fe00::0\tip6-localnet
 fe00::0\tip6-mcastprefix

@@ -24,6 +24,7 @@ export const ACTS: MessageTypes = {
             : query.kind,
     light: whole,
   },
+  dockerRequest: { traffic: 'user', label: () => 'docker', light: whole },
   filesChanged: { traffic: 'user', label: ({ body }) => `write ${body.paths[0]?.replace(/.*\//, '')}`, light: whole },
   saved: { traffic: 'user', label: ({ body }) => `write ${body.file.path.replace(/.*\//, '')}` },
   machineResponse: { traffic: 'user', label: () => 'output' },

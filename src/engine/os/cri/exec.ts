@@ -40,6 +40,9 @@ export interface ExecSync extends BaseBody, Repeated {
   readonly isTyped?: true;
   /** What it reads, when nobody types. */
   readonly input?: string;
+  /** More variables and another directory than the container's, as `docker exec` gives them. Not in CRI. */
+  readonly env?: Readonly<Record<string, string>>;
+  readonly cwd?: string | undefined;
 }
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
 export interface ExecSyncResponse extends CriResponse, Steady {

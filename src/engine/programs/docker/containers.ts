@@ -4,11 +4,13 @@ import { timeOf } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineQueries } from '../../os/node/machine-requests.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, recall, remember } from '../laptop/program.ts';
 import { powerFaultsOf } from '../local-clusters/machines.ts';
 import type { Arrival } from '../node-tools/index.ts';
+import { CONTAINERS, type LaptopContainer } from './laptop-containers.ts';
 
 type FaultSummary = Pick<ActiveFault, 'id' | 'since'>;
 
@@ -113,15 +115,45 @@ export function* containers(io: Io, change: Change = {}, meaning?: Meanings[stri
 
 /** What the daemon refuses. It is printed without the program's name. */
 export class DaemonError extends Failure {
-  constructor(why: string) {
+  constructor(readonly why: string) {
     super(`Error response from daemon: ${why}`);
   }
 }
 
+/** Prints what the daemon refuses as Docker does. */
+export function* reporting(io: Io, work: Run): Run {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (!(error instanceof DaemonError)) throw error;
+    io.err(error.message);
+    if (error.why.startsWith('No such container') && (yield* recall(CONTAINERS)) === undefined)
+      io.err(`${OWN_PREFIX}Docker has only the nodes, which docker ps -a lists. ${OF_APPS}`);
+    return 1;
+  }
+}
+
+/** @translate notes */
+export const OF_APPS = 'Your containers run in the cluster, so ask kubectl. `kubectl get pods` lists them.';
+
+/** Goes on with the next operand when the daemon refuses one. */
+export function* forEach(io: Io, operands: readonly string[], work: (operand: string) => Run): Run {
+  let code = 0;
+  for (const operand of operands) code = (yield* reporting(io, work(operand))) || code;
+  return code;
+}
+
+export type AnyContainer = NodeContainer | LaptopContainer;
+
+/** Whether `docker run` has made it. */
+export const isOwn = (one: AnyContainer): one is LaptopContainer => 'spec' in one;
+
 /** By its name, or by the beginning of its id. */
-export function containerNamed(all: readonly NodeContainer[], wanted: string): NodeContainer {
+export function containerNamed<One extends AnyContainer>(all: readonly One[], wanted: string): One {
   const named = all.find(({ name }) => name === wanted.replace(/^\//, ''));
-  const [found, another] = named ? [named] : all.filter(({ id }) => wanted !== '' && id.startsWith(wanted));
+  const [found, another]: readonly One[] = named
+    ? [named]
+    : all.filter(({ id }) => wanted !== '' && id.startsWith(wanted));
   if (another) throw new DaemonError(`multiple IDs found with provided prefix: ${wanted}`);
   if (found === undefined) throw new DaemonError(`No such container: ${wanted}`);
   return found;

@@ -6,17 +6,25 @@ import { addressIn } from '../../os/node/kubeconfig.ts';
 import { macOf } from '../../os/shell/network.ts';
 import type { Dict } from '../go-template/values.ts';
 import type { LocalCluster } from '../local-clusters/cluster.ts';
-import type { NodeContainer } from './containers.ts';
+import type { PublishedPort } from './container-spec.ts';
+import type { AnyContainer, NodeContainer } from './containers.ts';
+import type { LaptopContainer, Network } from './laptop-containers.ts';
 
 const API_PORT = 6443;
-const NEVER = '0001-01-01T00:00:00Z';
+export const NEVER = '0001-01-01T00:00:00Z';
 const ROLES: Readonly<Record<string, string>> = { outside: 'external-load-balancer', etcd: 'external-etcd' };
 
-/** What the containers of a cluster have in common. */
+/** All that Docker has. */
 export interface DockerHost {
   readonly cluster: LocalCluster;
+  /** The cluster's nodes, unless they are in a cloud. */
   readonly containers: readonly NodeContainer[];
+  readonly own: readonly LaptopContainer[];
+  /** Those that the user has created. */
+  readonly networks: readonly Network[];
 }
+
+export const allIn = ({ containers, own }: DockerHost): AnyContainer[] => [...containers, ...own];
 
 const isMinikube = ({ cluster }: DockerHost): boolean => cluster.tool === 'minikube';
 export const networkOf = (host: DockerHost): string => (isMinikube(host) ? host.cluster.name : 'kind');
@@ -46,7 +54,18 @@ export interface PortBinding {
   readonly HostPort: string;
 }
 
-function bindingsOf({ publishedPorts = {}, servesApi }: NodeContainer): PortBinding[] {
+/** A port without an address is published for IPv4 and for IPv6. */
+export const bindingsOf = (published: readonly PublishedPort[]): PortBinding[] =>
+  published
+    .toSorted((a, b) => Number.parseInt(a.port, 10) - Number.parseInt(b.port, 10))
+    .flatMap(({ port, hostIP, hostPort }) =>
+      (hostIP === '' ? ['0.0.0.0', '::'] : [hostIP]).map((HostIp) => ({ port, HostIp, HostPort: String(hostPort) })),
+    );
+
+export const placeOf = ({ HostIp, HostPort }: PortBinding): string =>
+  `${HostIp === '::' ? '[::]' : HostIp}:${HostPort}`;
+
+function bindingsOfNode({ publishedPorts = {}, servesApi }: NodeContainer): PortBinding[] {
   const api = { port: `${API_PORT}/tcp`, HostIp: '127.0.0.1', HostPort: String(addressIn(SERVER).port) };
   const mapped = Object.entries(publishedPorts).map(([HostPort, port]) => ({
     port: `${port}/tcp`,
@@ -60,9 +79,9 @@ export const isConnected = ({ cuts }: NodeContainer): boolean => cuts.length ===
 const hasAddress = (one: NodeContainer): boolean => one.state !== 'exited' && isConnected(one);
 
 /** The ports that lead to it now. */
-export const portsOf = (one: NodeContainer): PortBinding[] => (hasAddress(one) ? bindingsOf(one) : []);
+export const portsOf = (one: NodeContainer): PortBinding[] => (hasAddress(one) ? bindingsOfNode(one) : []);
 
-function byPort(bindings: readonly PortBinding[]): Dict {
+export function byPort(bindings: readonly PortBinding[]): Dict {
   const ports: Record<string, object[]> = {};
   for (const { port, ...binding } of bindings) ports[port] = [...(ports[port] ?? []), binding];
   return ports;
@@ -105,7 +124,7 @@ export function describeContainer(host: DockerHost, one: NodeContainer): Dict {
     Platform: 'linux',
     HostConfig: {
       NetworkMode: networkOf(host),
-      PortBindings: byPort(bindingsOf(one)),
+      PortBindings: byPort(bindingsOfNode(one)),
       Privileged: one.role !== 'outside',
     },
     Config: { Hostname: name, Image: imageOf(host, one), Entrypoint: commandOf(one), Labels: labelsOf(host, one) },
@@ -116,7 +135,7 @@ export function describeContainer(host: DockerHost, one: NodeContainer): Dict {
   };
 }
 
-export function describeNetwork(host: DockerHost): Dict {
+export function describeNodesNetwork(host: DockerHost): Dict {
   const { Subnet, Gateway, length } = subnetOf(host);
   const members = host.containers
     .filter(hasAddress)

@@ -1,5 +1,7 @@
 /** `--format`. Source: docker/cli cli/command/formatter and templates */
 import { Failure } from '../../os/shell/failure.ts';
+import { print } from '../../os/shell/tools/io.ts';
+import type { Io } from '../../os/shell/world.ts';
 import { BUILTINS } from '../go-template/builtins.ts';
 import { execute } from '../go-template/execute.ts';
 import { TemplateError } from '../go-template/lex.ts';
@@ -42,4 +44,17 @@ export function listed(format: string, titles: Struct, rows: readonly Struct[]):
     .replaceAll('\\n', '\n');
   const linesOf = (some: readonly Struct[]): string => some.map((row) => `${filled(text, row)}\n`).join('');
   return format.startsWith('table') ? align(linesOf([titles, ...rows]), { minWidth: 10, padding: 3 }) : linesOf(rows);
+}
+
+/** What `inspect` has found, as JSON or by a template. */
+export function printInspected(io: Io, objects: readonly (Dict | undefined)[], format: string | undefined): void {
+  const found = objects.filter((one) => one !== undefined);
+  if (format && format !== 'json') for (const one of found) print(io, [filled(format, one)]);
+  else print(io, [JSON.stringify(found, null, format ? undefined : 4)]);
+}
+
+/** Such as `1.23kB`. Source: docker/go-units size.go */
+export function humanSize(bytes: number, digits = 4): string {
+  const power = Math.min(3, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  return `${Number((bytes / 1000 ** power).toPrecision(digits))}${['B', 'kB', 'MB', 'GB'][power]}`;
 }

@@ -1,5 +1,6 @@
-/** `docker exec`, `cp` and `logs`, which reach a node without its network. */
+/** `docker exec` and `logs` for a node, which they reach without its network, and `docker cp`. */
 import { toRFC3339 } from '../../api/time.ts';
+import { part } from '../../kernel/parts.ts';
 import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { sizeOf } from '../../os/shell/bulk.ts';
 import { Failure } from '../../os/shell/failure.ts';
@@ -11,8 +12,9 @@ import type { Io } from '../../os/shell/world.ts';
 import { askMachine, bypassesNetwork, type Run, remember } from '../laptop/program.ts';
 import { isLogin, runOnMachine } from '../laptop/programs/ssh.ts';
 import { type Copied, type CopyRequest, transfer } from '../node-tools/copied-files.ts';
-import { containerNamed, DaemonError, type NodeContainer } from './containers.ts';
+import { type AnyContainer, containerNamed, DaemonError, isOwn, type NodeContainer } from './containers.ts';
 import { isConnected } from './describe.ts';
+import { humanSize } from './format.ts';
 
 /** `all` are the containers. Its first operand names one of them, and the others are the command. */
 export function* exec(io: Io, { operands, has, value, values }: Options, all: readonly NodeContainer[]): Run {
@@ -47,11 +49,11 @@ function* enter(io: Io, one: NodeContainer): Run<void> {
 }
 
 interface Place {
-  readonly container?: NodeContainer;
+  readonly container?: AnyContainer;
   readonly path: string;
 }
 
-export function* copy(io: Io, { operands, has }: Options, all: readonly NodeContainer[]): Run {
+export function* copy(io: Io, { operands, has }: Options, all: readonly AnyContainer[]): Run {
   if (operands.includes('-')) throw new NotModelled('an archive on the standard input or output of docker cp');
   const [source, target] = operands.map((operand): Place => {
     const [, name, path = ''] = /^([^/.:][^/:]*):(.*)/.exec(operand) ?? [];
@@ -60,28 +62,32 @@ export function* copy(io: Io, { operands, has }: Options, all: readonly NodeCont
   const container = source.container ?? target.container;
   if (source.container && target.container) throw new Failure('copying between containers is not supported');
   if (container === undefined) throw new Failure('must specify at least one container source');
-  if (container.state === 'exited') throw new NotModelled('reading or writing the files of a stopped node');
-  yield* enter(io, container);
+  if (!isOwn(container)) {
+    if (container.state === 'exited') throw new NotModelled('reading or writing the files of a stopped node');
+    yield* enter(io, container);
+  }
   const files = yield* at(io, source);
   // A source that ends in `/.` stands for what is in the directory.
   const name = operands[0]?.endsWith('/.') ? '.' : baseName(source.path);
   yield* at(io, target, { name, files });
   const bytes = Object.values(files).reduce((sum, text) => sum + sizeOf(text), 0);
-  const size = bytes < 1000 ? `${bytes}B` : `${Number((bytes / 1000).toPrecision(3))}kB`;
   const where = target.container ? `${container.name}:${target.path}` : target.path;
-  if (!has('quiet') && !io.isCaptured) io.err(`Successfully copied ${size} to ${where}`);
+  if (!has('quiet') && !io.isCaptured) io.err(`Successfully copied ${humanSize(bytes, 3)} to ${where}`);
   return 0;
 }
 
 function* at(io: Io, { container, path }: Place, put?: CopyRequest['put']): Run<Copied> {
   const asked = { path, ...(put && { put }) };
-  const result = container
-    ? yield* askMachine(io.world.wallNow, { kind: 'scp', ...asked }, container.name)
-    : transfer(io.world, asked);
+  const result = container ? yield* transferIn(io, container, asked) : transfer(io.world, asked);
   if (typeof result === 'object') return result;
   throw container
     ? new DaemonError(`Could not find the file ${path} in container ${container.name}`)
     : new Failure(`lstat ${path}: no such file or directory`);
+}
+
+function* transferIn(io: Io, container: AnyContainer, asked: CopyRequest): Run<Copied | string | undefined> {
+  if (isOwn(container)) return (yield* part('docker-run').askDaemon('copy', { id: container.id, ...asked })).files;
+  return yield* askMachine(io.world.wallNow, { kind: 'scp', ...asked }, container.name);
 }
 
 const BOOT_LINES = ['INFO: starting init', 'Welcome to Debian GNU/Linux 12 (bookworm)!'];

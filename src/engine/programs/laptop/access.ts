@@ -67,6 +67,9 @@ function accessOfCall(ask: LaptopCall): Access | undefined {
       return ask.data.text === undefined ? undefined : writing('containers');
     case 'machine':
       return accessOfQuery(ask.query);
+    case 'docker':
+      if (ask.call.verb === 'http') return accessOfRequest(ask.call.request);
+      return /^(logs|inspect|wait)$/.test(ask.call.verb) ? reading('laptop') : writing('laptop');
     case 'dial':
       return accessOfRequest(ask.request);
     case 'listen':

@@ -5,7 +5,7 @@ import { baseName } from '../../os/shell/tools/io.ts';
 import type { ShellWorld } from '../../os/shell/world.ts';
 import { INTERNET_ADDRESS, OUTSIDE_ADDRESS } from '../../packets/target.ts';
 import { FIRST_PID } from './jobs.ts';
-import { TUNNEL_PORT } from './ports.ts';
+import { publishedPorts, TUNNEL_PORT } from './ports.ts';
 import type { Laptop } from './state.ts';
 
 /** The laptop has one device, with the address from which the cluster sees its requests come. */
@@ -19,8 +19,9 @@ export function laptopNetwork(laptop: Laptop, env: Env): Pick<ShellWorld, 'devic
       const local = `${address.replace(/\d+$/, '0')}/${prefix} dev eth0 proto kernel scope link src ${address}`;
       return ['default dev eth0 scope link', ...(prefix < 32 ? [local] : [])];
     },
-    listeners: () =>
-      [...laptop.processes.entries()].flatMap(([id, { host, shell, ports = [] }]) => {
+    listeners: () => [
+      ...publishedPorts(laptop).map((port) => ({ name: 'docker-proxy', isLocal: false, port })),
+      ...[...laptop.processes.entries()].flatMap(([id, { host, shell, ports = [] }]) => {
         const { parent, state } = laptop.shells.get(shell) ?? {};
         const argv = state?.pending?.argv ?? [];
         const program = {
@@ -31,5 +32,6 @@ export function laptopNetwork(laptop: Laptop, env: Env): Pick<ShellWorld, 'devic
         };
         return ports.filter((port) => host === undefined && port !== TUNNEL_PORT).map((port) => ({ ...program, port }));
       }),
+    ],
   };
 }

@@ -17,6 +17,12 @@ export function listenerAt(laptop: Laptop, host: string | undefined, port: numbe
   return [...laptop.processes.entries()].find(([, one]) => one.host === host && one.ports?.includes(port));
 }
 
+/** The note with the TCP ports of the laptop that lead to the containers of `docker run`. */
+export const PUBLISHED_PORTS = 'docker/ports';
+
+export const publishedPorts = ({ notes }: Pick<Laptop, 'notes'>): readonly number[] =>
+  (notes.get(PUBLISHED_PORTS)?.value ?? []) as readonly number[];
+
 /** Answers a process that has dialled, if it still waits. */
 export function respond({ laptop, tasks, effects }: LaptopStep, to: string, reply: PortReply): void {
   const isAnswered = tasks.some((task) => !('shell' in task) && task.process === to);

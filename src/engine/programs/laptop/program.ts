@@ -5,6 +5,7 @@ import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
 import type { MachineQueries, MachineQuery } from '../../os/node/machine-requests.ts';
 import type { HttpReply, HttpRequest, Url } from '../../os/shell/network.ts';
 import type { Io, ShellWorld } from '../../os/shell/world.ts';
+import type { DockerCall } from '../docker/daemon/messages.ts';
 
 /** A part of a program that waits only for the laptop's system calls. */
 export type Run<Result = number> = Generator<LaptopCall, Result, unknown>;
@@ -97,6 +98,8 @@ export type LaptopCall =
   | { readonly ask: 'download'; readonly url: string }
   /** Answered at once with the number of a stream, whose end brings what came of it. */
   | { readonly ask: 'machine'; readonly query: MachineQuery; readonly host?: string }
+  /** The same for a request to Docker's daemon, which the first one starts. */
+  | { readonly ask: 'docker'; readonly call: DockerCall }
   /** Takes a port of its computer; false when another process has it. */
   | { readonly ask: 'listen'; readonly port: number; readonly forDisplay?: ForwardedTo }
   /** Asks the process that has a port; answered with nothing when there is none. */
@@ -111,6 +114,8 @@ export type LaptopCall =
 export type PortReply =
   | HttpReply
   | { readonly relayAs: Identity }
+  /** Docker has published the port, and its daemon answers. */
+  | { readonly isPublished: true }
   /** A forwarded port tells a benchmark where it leads. */
   | { readonly onNode: string; readonly url: Url };
 
@@ -223,6 +228,8 @@ export function* askMachine<Kind extends keyof MachineQueries>(
 }
 
 const MACHINE_PATIENCE_MS = 15_000;
+
+export const DOCKERD = 'dockerd@laptop';
 
 /** The name of the note that says that Docker has found this node cut off, and reaches its tools and files all the same. */
 export const bypassesNetwork = (host: string): string => `bypass ${host}`;

@@ -9,8 +9,8 @@ import { noteCall, notingFiles, opensCommand } from './access.ts';
 import { filesAt } from './files.ts';
 import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
-import { hangUp, listenerAt, respond } from './ports.ts';
-import { bypassesNetwork, type LaptopCall, type ProcessEvent } from './program.ts';
+import { hangUp, listenerAt, publishedPorts, respond } from './ports.ts';
+import { bypassesNetwork, DOCKERD, type LaptopCall, type ProcessEvent } from './program.ts';
 import { namedServer } from './server-choice.ts';
 import type { Process } from './state.ts';
 import { type LaptopStep, PROCESS_TIMER } from './step.ts';
@@ -82,6 +82,17 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
       effects.push(send(host === undefined || isDirect ? env.self : `machine@${host}`, request));
       return { reply: requestId };
     }
+    case 'docker': {
+      const requestId = newRequestId(client, env);
+      // The daemon is there only after this step, in which another command may ask for it too.
+      if (!env.localState?.('dockerd') && laptop.notes.get(DOCKERD)?.value !== env.messageId) {
+        laptop.notes.set(DOCKERD, { value: env.messageId });
+        effects.push({ effect: 'startProcess', component: 'dockerd', config: {}, tag: '' });
+      }
+      laptop.streams.set(String(requestId), { process: id, server: DOCKERD });
+      effects.push(send(DOCKERD, { type: 'dockerRequest', requestId, call: ask.call }));
+      return { reply: requestId };
+    }
     case 'send': {
       const size = laptop.terminals.get(process.shell)?.size;
       const server = laptop.streams.get(String(ask.stream))?.server ?? client.server;
@@ -107,6 +118,7 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
 function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopCall): Reply | undefined {
   const { laptop, env } = step;
   const { host } = process;
+  const isPublished = (port: number): boolean => host === undefined && publishedPorts(laptop).includes(port);
   switch (ask.ask) {
     case 'read':
       return { reply: filesAt(laptop, env, host).readFile(ask.path) };
@@ -124,7 +136,7 @@ function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopC
       logIn(step, process.shell, ask.host);
       return undefined;
     case 'listen':
-      if (listenerAt(laptop, host, ask.port) !== undefined) return { reply: false };
+      if (listenerAt(laptop, host, ask.port) !== undefined || isPublished(ask.port)) return { reply: false };
       laptop.processes.set(id, {
         ...process,
         ports: [...(process.ports ?? []), ask.port],
@@ -133,7 +145,7 @@ function answerHere(step: LaptopStep, id: string, process: Process, ask: LaptopC
       return { reply: true };
     case 'dial': {
       const [listener] = listenerAt(laptop, host, ask.port) ?? [];
-      if (listener === undefined) return { reply: undefined };
+      if (listener === undefined) return { reply: isPublished(ask.port) ? { isPublished: true } : undefined };
       if (ask.timeoutMs) step.effects.push(timer(PROCESS_TIMER + id, ask.timeoutMs, { periodic: true }));
       notify(step, listener, { type: 'request', from: id, port: ask.port, request: ask.request });
       return undefined;

@@ -1,9 +1,10 @@
 import type { LaptopView } from '../../../model/cluster.ts';
 import { examples } from './examples/index.ts';
 import { HOME } from './files.ts';
+import { publishedPorts } from './ports.ts';
 import type { Laptop } from './state.ts';
 
-export function viewLaptop({ files, processes }: Laptop): LaptopView {
+export function viewLaptop({ files, processes, notes }: Laptop): LaptopView {
   const paths = [...files.entries()]
     .filter(([path, { text }]) => path.startsWith(`${HOME}/`) && text !== undefined)
     .map(([path]) => path.slice(HOME.length + 1));
@@ -16,7 +17,7 @@ export function viewLaptop({ files, processes }: Laptop): LaptopView {
   );
   return {
     files: paths.filter((path) => !isExample(path) && !isHidden(path)).sort(),
-    ports: ports.filter((port) => port > 0),
+    ports: [...ports.filter((port) => port > 0), ...publishedPorts({ notes })],
     ...(forwards.length > 0 && { forwards: Object.fromEntries(forwards) }),
   };
 }

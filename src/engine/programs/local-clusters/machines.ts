@@ -12,6 +12,7 @@ import { startKubeadm } from '../../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../../setup/machines.ts';
 import { givenImagesOf } from '../../setup/options.ts';
 import type { KubectlState } from '../api-client/state.ts';
+import { DOCKERD } from '../laptop/program.ts';
 import type { Answerers } from '../node-tools/index.ts';
 import { asMinikubeNode, minikubeObjects, type Network } from './minikube-cluster.ts';
 
@@ -84,9 +85,10 @@ function removeMachines(kernel: Kernel): void {
   kernel.cutWires = null;
   kernel.disturbances = null;
   kernel.failing.clear();
-  for (const process of [...kernel.processes.values()]) if (process.address !== KUBECTL) kernel.endProcess(process);
+  const stays = (address: string): boolean => address === KUBECTL || address === DOCKERD;
+  for (const process of [...kernel.processes.values()]) if (!stays(process.address)) kernel.endProcess(process);
   // Nothing of the old cluster may reach a new machine of the same name. Timers have ended with their processes.
-  kernel.agenda.takeBack(({ to, body }) => to !== KUBECTL && body.type !== 'timer');
+  kernel.agenda.takeBack(({ to, body }) => !stays(to) && body.type !== 'timer');
   kernel.connections.hanging.clear();
   kernel.connections.dialling.clear();
   for (const name of namesIn(kernel)) kernel.machines.delete(name);

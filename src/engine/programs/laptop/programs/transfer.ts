@@ -1,4 +1,5 @@
 import type { Answer, Call } from '../../../api/client/messages.ts';
+import { part } from '../../../kernel/parts.ts';
 import { isApiServer, userIn } from '../../../os/node/credentials.ts';
 import { API_SERVER_AT, apiCallOf, apiReplyOf, UNTRUSTED } from '../../../os/shell/api-http.ts';
 import { ANY_API_SERVER } from '../../../os/shell/benchmark.ts';
@@ -83,6 +84,8 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
   const isLocal = /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address);
   if (isLocal) {
     const reply = (yield { ask: 'dial', port, request: asked, timeoutMs }) as PortReply | undefined;
+    if (reply !== undefined && 'isPublished' in reply)
+      return yield* part('docker-run').askPublishedPort(port, asked, invocation.now() + timeoutMs);
     if (reply !== undefined && 'onNode' in reply) return yield* askFromNode(invocation, asked, reply.url, reply.onNode);
     if (reply !== undefined) return 'relayAs' in reply ? yield* askApi(invocation, asked, reply.relayAs) : reply;
   }
