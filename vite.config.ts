@@ -16,6 +16,7 @@ import { recordedStart } from './scripts/build/recorded-start.ts';
 import { writeSingleFile } from './scripts/build/single-file.ts';
 import { stills } from './scripts/build/stills.ts';
 import { quickSpreads } from './scripts/run/quick-spreads.mjs';
+import { nodeGuest } from './scripts/run/node-guest.mjs';
 import { quickJS } from './scripts/run/quickjs.mjs';
 import { LESS_BACKGROUND_WORK } from './scripts/run/v8-flags.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
@@ -76,7 +77,7 @@ export default defineConfig(({ command }) => ({
     react(),
     compiledMessages(),
     englishFigures(),
-    quickJS(),
+    quickJS(), nodeGuest(),
     quickSpreads(),
     languageScripts(),
     contentSecurityPolicy(),

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { COMMANDS } from '../../bin/commands.mjs';
 import { quickSpreadsInBundle } from '../run/quick-spreads.mjs';
+import { nodeGuest } from '../run/node-guest.mjs';
 import { quickJS } from '../run/quickjs.mjs';
 import { engineId } from './engine-id.mjs';
 import { collectLicences, writeLicences } from './licences.mjs';
@@ -39,7 +40,7 @@ async function bundle(input, outDir, minify) {
     root,
     configFile: false,
     logLevel: 'warn',
-    plugins: [quickJS(), quickSpreadsInBundle(), collectLicences()],
+    plugins: [quickJS(), nodeGuest(), quickSpreadsInBundle(), collectLicences()],
     resolve: {
       alias: [{ find: /.*\/lessons\/built-in\.ts$/, replacement: join(root, 'src/server/commands/built-in.ts') }],
     },

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { build, type Rolldown } from 'vite';
 import { withQuickSpreads } from '../run/quick-spreads.mjs';
+import { nodeGuest } from '../run/node-guest.mjs';
 import { quickJS } from '../run/quickjs.mjs';
 
 /** Imports a module of the source during the build. Bundled, it loads in a fraction of the time that a thousand modules take. */
@@ -46,7 +47,7 @@ export async function codeOf(entry: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
-    plugins: [quickJS()],
+    plugins: [quickJS(), nodeGuest()],
     // Whatever NODE_ENV is: development builds of packages call `require`, which a data: address cannot.
     ssr: { noExternal: true, resolve: { conditions: ['module', 'node', 'production'] } },
     define: { 'process.env.NODE_ENV': '"production"' },

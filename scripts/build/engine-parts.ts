@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown, type UserConfig } from 'vite';
+import { nodeGuest } from '../run/node-guest.mjs';
 import { quickJS } from '../run/quickjs.mjs';
 import { compiledMessages } from './compiled-messages.ts';
 import { collectLicences } from './licences.mjs';
@@ -54,7 +55,7 @@ export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
   plugins: () => [
     compiledMessages(),
-    quickJS(),
+    quickJS(), nodeGuest(),
     onlyOnDemand,
     figuresEngine,
     partScripts((file) => (file === FIGURES_ENGINE ? 'orreryFigure' : 'engine')),

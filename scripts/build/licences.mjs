@@ -2,6 +2,7 @@
 // environment at a time, and neither workers nor fonts.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { sourcesOf } from '../run/node-guest.mjs';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const PACKAGE = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
@@ -19,7 +20,7 @@ export function collectLicences() {
     name: 'collect-licences',
     generateBundle(_options, bundle) {
       const sources = Object.values(bundle).flatMap((file) =>
-        file.type === 'chunk' ? file.moduleIds : file.originalFileNames,
+        file.type === 'chunk' ? file.moduleIds.flatMap(sourcesOf) : file.originalFileNames,
       );
       for (const source of sources) {
         const folder = PACKAGE.exec(source.replace('\0', '').replaceAll('\\', '/'))?.[0];

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
+import { GUEST, guestModule } from './node-guest.mjs';
 import { meteredQuickJS, QUICKJS } from './quickjs.mjs';
 
 const SOURCE = new URL('../../src/', import.meta.url).href;
@@ -20,6 +21,7 @@ if (isMainThread) register(import.meta.url);
 export async function load(url, context, next) {
   if (QUICKJS.test(url))
     return { format: 'module', source: meteredQuickJS(readFileSync(new URL(url), 'utf8')), shortCircuit: true };
+  if (GUEST.test(url)) return { format: 'module', source: await guestModule(url), shortCircuit: true };
   if (!url.startsWith(SOURCE)) return next(url, context);
   return { format: 'module', source: await scriptOf(url), shortCircuit: true };
 }

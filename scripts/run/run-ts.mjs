@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { nodeGuest } from './node-guest.mjs';
 import { quickJS } from './quickjs.mjs';
 
 const [script, ...args] = process.argv.slice(2);
@@ -19,7 +20,7 @@ await build({
   root,
   configFile: false,
   logLevel: 'warn',
-  plugins: [quickJS()],
+  plugins: [quickJS(), nodeGuest()],
   ssr: { noExternal: true },
   build: {
     ssr: resolve(script),

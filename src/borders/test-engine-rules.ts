@@ -22,6 +22,9 @@ const FLOORS = [
   'released',
 ];
 
+/** The JavaScript that makes the interpreter behave as Node.js. It is no code of the engine, which holds it as text. */
+export const GUEST = 'engine/programs/node/guest/inside';
+
 /** The types of facts, which are the same in every language. */
 const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', 'words/workload-facts']);
 
@@ -119,7 +122,14 @@ function whyWrongAboveEngine({ specifier, target, isType }: Import, folders: rea
 }
 
 function whyWrongInEngine(file: string, { specifier, target, isType }: Import): string | undefined {
+  if (isIn(file, GUEST))
+    return target === undefined || isType || isIn(target, GUEST)
+      ? undefined
+      : 'what runs inside the interpreter knows only types of the engine';
+  if (target !== undefined && isIn(target, GUEST) && !isType && !target.endsWith('&guest'))
+    return 'the engine has what runs inside the interpreter only as text';
   if (target === undefined) {
+    if (specifier === 'acorn' && isIn(file, 'engine/programs/node/guest')) return undefined;
     if (specifier === 'immer' || (specifier === 'js-yaml' && /^engine\/api\/yaml(-nodes)?\.ts$/.test(file)))
       return undefined;
     if (specifier === 'js-yaml' && file === 'engine/programs/utilities/yq/nodes.ts') return undefined;
@@ -132,7 +142,7 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
     if (/^(fflate|@noble\/hashes)\//.test(specifier) && isIn(file, 'engine/programs/helm')) return undefined;
     if (specifier.startsWith('@jitl/quickjs-') && file === 'engine/os/javascript/quickjs.ts') return undefined;
     if (specifier.startsWith('fflate/') && file === 'engine/programs/node/machine/pages.ts') return undefined;
-    return `the engine imports immer, js-yaml in api/yaml.ts, yaml-nodes.ts and yq/nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm and machine/pages.ts, QuickJS in javascript/quickjs.ts, and no other package: not ${specifier}`;
+    return `the engine imports immer, js-yaml in api/yaml.ts, yaml-nodes.ts and yq/nodes.ts, CEL in kinds/cel/, hashes in sha256.ts, utilities/hashes.ts and Helm, fflate in Helm and machine/pages.ts, acorn in node/guest/, QuickJS in javascript/quickjs.ts, and no other package: not ${specifier}`;
   }
   if (FACTS.has(target)) return isType ? undefined : 'facts are types';
   // Only the entry for Node adds English sentences to the facts.

@@ -22,6 +22,11 @@ import jq from './parts/jq.ts';
 import kustomize from './parts/kustomize.ts';
 import localClusters from './parts/local-clusters.ts';
 import nodeFiles from './parts/node-files.ts';
+import npmExpress4 from './parts/npm-express-4.ts';
+import npmExpress5 from './parts/npm-express-5.ts';
+import npmKoa from './parts/npm-koa.ts';
+import npmPug from './parts/npm-pug.ts';
+import npmUtilities from './parts/npm-utilities.ts';
 import operators from './parts/operators.ts';
 import optionalComponents from './parts/optional-components.ts';
 import pictures from './parts/pictures.ts';
@@ -66,6 +71,11 @@ export const PARTS: Parts = {
   kustomize,
   'local-clusters': localClusters,
   'node-files': nodeFiles,
+  'npm-express-4': npmExpress4,
+  'npm-express-5': npmExpress5,
+  'npm-koa': npmKoa,
+  'npm-pug': npmPug,
+  'npm-utilities': npmUtilities,
   operators,
   'optional-components': optionalComponents,
   pictures,
