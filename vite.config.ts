@@ -15,8 +15,8 @@ import { CONTENT_SECURITY_POLICY } from './scripts/build/policy.ts';
 import { recordedStart } from './scripts/build/recorded-start.ts';
 import { writeSingleFile } from './scripts/build/single-file.ts';
 import { stills } from './scripts/build/stills.ts';
-import { quickSpreads } from './scripts/run/quick-spreads.mjs';
 import { nodeGuest } from './scripts/run/node-guest.mjs';
+import { quickSpreads } from './scripts/run/quick-spreads.mjs';
 import { quickJS } from './scripts/run/quickjs.mjs';
 import { LESS_BACKGROUND_WORK } from './scripts/run/v8-flags.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
@@ -77,7 +77,8 @@ export default defineConfig(({ command }) => ({
     react(),
     compiledMessages(),
     englishFigures(),
-    quickJS(), nodeGuest(),
+    quickJS(),
+    nodeGuest(),
     quickSpreads(),
     languageScripts(),
     contentSecurityPolicy(),

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { build, type Rolldown } from 'vite';
-import { withQuickSpreads } from '../run/quick-spreads.mjs';
 import { nodeGuest } from '../run/node-guest.mjs';
+import { withQuickSpreads } from '../run/quick-spreads.mjs';
 import { quickJS } from '../run/quickjs.mjs';
 
 /** Imports a module of the source during the build. Bundled, it loads in a fraction of the time that a thousand modules take. */

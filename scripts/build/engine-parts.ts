@@ -55,7 +55,8 @@ export const ENGINE_SCRIPTS: UserConfig['worker'] = {
   format: 'cjs' as 'es',
   plugins: () => [
     compiledMessages(),
-    quickJS(), nodeGuest(),
+    quickJS(),
+    nodeGuest(),
     onlyOnDemand,
     figuresEngine,
     partScripts((file) => (file === FIGURES_ENGINE ? 'orreryFigure' : 'engine')),

@@ -23,7 +23,9 @@ const PURE_DATE_MEMBERS = new Set(['UTC', 'parse']);
 
 describe('the engine and the model', () => {
   it('use no clock, no random numbers and no promises', () => {
-    const files = sourceFiles().filter((file) => /^(engine|model)\//.test(file) && !isForTests(file) && !file.startsWith(GUEST));
+    const files = sourceFiles().filter(
+      (file) => /^(engine|model)\//.test(file) && !isForTests(file) && !file.startsWith(GUEST),
+    );
     const found = files.flatMap((file) => impureWords(file, readSource(file)).map((word) => `${file}: ${word}`));
     // The page's interface to an engine is asynchronous. It is only a type, and the engine does not use it.
     // The CEL library holds a timestamp as a Date. The package's entry warns a program of a removed option.

@@ -9,4 +9,13 @@ import morgan from '../programs/node/guest/packages.ts?morgan&guest';
 import uuid from '../programs/node/guest/packages.ts?uuid&guest';
 
 /** The smaller packages from npm, as text for the interpreter of Node.js apps. */
-export default { axios, 'cookie-parser': cookieParser, cors, 'dotenv-16': dotenv16, 'dotenv-17': dotenv17, ejs, morgan, uuid } satisfies Parts['npm-utilities'];
+export default {
+  axios,
+  'cookie-parser': cookieParser,
+  cors,
+  'dotenv-16': dotenv16,
+  'dotenv-17': dotenv17,
+  ejs,
+  morgan,
+  uuid,
+} satisfies Parts['npm-utilities'];

@@ -1,10 +1,10 @@
 /**
  * Prepares an app's file for QuickJS. An ES module becomes the body of a function, because the interpreter has no loader.
- * QuickJS reports no unhandled rejections, so the promises that the app makes are handed to inside/core/rejections.ts.
+ * Each `catch` first hands its error to the layer, which gives it V8's words.
  */
-import { type AnyNode, type Function as FunctionNode, type Options, type Program, parse, tokenizer } from 'acorn';
-import { type Edit, edited, insertion } from './edits.ts';
+import { type AnyNode, type Options, type Program, parse, tokenizer } from 'acorn';
 import type { Compiled, SyntaxProblem } from './compiled.ts';
+import { type Edit, edited } from './edits.ts';
 import { moduleEdits } from './module-edits.ts';
 
 export function compile(file: string, kind: 'commonjs' | 'module'): Compiled {
@@ -19,77 +19,26 @@ export function compile(file: string, kind: 'commonjs' | 'module'): Compiled {
   }
   const { edits, imports, exports } = moduleEdits(program, source);
   let isAsync = false;
-  const visit = (node: AnyNode, parent: AnyNode | undefined, isInFunction: boolean): void => {
+  const visit = (node: AnyNode, isInFunction: boolean): void => {
     const waits = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
     if (waits && !isInFunction) isAsync = true;
-    const { before = [], after = [] } = editsOf(node, parent, source);
-    edits.push(...before);
+    edits.push(...editsOf(node));
     for (const child of Object.values(node).flat())
-      if (typeof child?.type === 'string') visit(child, node, isInFunction || node.type.includes('Function'));
-    edits.push(...after);
+      if (typeof child?.type === 'string') visit(child, isInFunction || node.type.includes('Function'));
   };
-  visit(program, undefined, false);
+  visit(program, false);
   return { code: edited(source, edits), imports, exports, isAsync };
 }
 
-/** The edits of a node's children come between these, which matters where several are at one place. */
-interface Edits {
-  readonly before?: readonly Edit[];
-  readonly after?: readonly Edit[];
+function editsOf(node: AnyNode): Edit[] {
+  const { start, end } = node;
+  if (node.type === 'ImportExpression') return [{ start, end: start + 'import'.length, text: '__load' }];
+  if (node.type === 'MetaProperty' && node.meta.name === 'import') return [{ start, end, text: '__moduleMeta' }];
+  if (node.type !== 'CatchClause') return [];
+  const inside = node.body.start + 1;
+  const error = node.param?.type === 'Identifier' ? node.param.name : '';
+  return [{ start: inside, end: inside, text: `__orrery.caught(${error});` }];
 }
-
-function editsOf(node: AnyNode, parent: AnyNode | undefined, source: string): Edits {
-  switch (node.type) {
-    case 'ImportExpression':
-      return { before: [{ start: node.start, end: node.start + 'import'.length, text: '__load' }] };
-    case 'MetaProperty':
-      return node.meta.name === 'import' ? { before: [{ start: node.start, end: node.end, text: '__moduleMeta' }] } : {};
-    case 'CatchClause': {
-      const error = node.param?.type === 'Identifier' ? node.param.name : '';
-      return { before: [insertion(node.body.start + 1, `__orrery.caught(${error});`)] };
-    }
-    case 'NewExpression':
-      return node.callee.type === 'Identifier' && node.callee.name === 'Promise'
-        ? { before: [insertion(node.start, '__orrery.track(')], after: [insertion(node.end, ')', true)] }
-        : {};
-    case 'ArrowFunctionExpression':
-    case 'FunctionDeclaration':
-    case 'FunctionExpression':
-      return node.async && !node.generator ? trackedFunction(node, parent, source) : {};
-    default:
-      return {};
-  }
-}
-
-/** An async function becomes a plain one of the same name and length, which calls it and tracks its promise. */
-function trackedFunction(node: FunctionNode, parent: AnyNode | undefined, source: string): Edits {
-  const optional = node.params.findIndex(({ type }) => type === 'AssignmentPattern' || type === 'RestElement');
-  const named = node.params.slice(0, optional < 0 ? undefined : optional).map((_, index) => `__${index}`);
-  if (node.type === 'ArrowFunctionExpression') {
-    const all = [...named, '...__rest'].join();
-    return {
-      before: [insertion(node.start, `(${all})=>__orrery.track((`)],
-      after: [insertion(node.end, `)(${all}));`.slice(0, endsStatement(node, source) ? undefined : -1), true)],
-    };
-  }
-  const isMethod = parent?.type === 'MethodDefinition' || (parent?.type === 'Property' && parent.method);
-  const head = isMethod ? parent.start : node.start;
-  const keyword = head + source.slice(head).search(/\basync\b/);
-  const parameters = isMethod ? node.start : source.indexOf('(', node.id?.end ?? node.start);
-  return {
-    before: [
-      { start: keyword, end: keyword + 'async'.length, text: '     ' },
-      insertion(parameters, `(${named.join()}){return __orrery.track((async`),
-      // No line break may come before an arrow.
-      insertion(source.lastIndexOf(')', node.body.start) + 1, '=>'),
-    ],
-    after: [insertion(node.end, ')(...arguments))}', true)],
-  };
-}
-
-/** After the brace of an arrow function such a line starts a new statement, but after a call it would not. */
-const endsStatement = (node: FunctionNode, source: string): boolean =>
-  node.body.type === 'BlockStatement' && /^\s*(\/\/.*\s*)*[([`]/.test(source.slice(node.end, node.end + 1000));
 
 interface ParseError extends SyntaxError {
   readonly pos: number;

@@ -1,7 +1,7 @@
 /** What V8 says about text that is no JSON. Source: V8's src/json/json-parser.cc. Each browser words this differently. */
 
 const SPACE = /[ \t\n\r]*/y;
-const STRING_START = /"(?:[^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*/y;
+const STRING_START = /"(?:[ !#-[\]-\uffff]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 
 /** It is empty if the text is JSON. */
@@ -41,7 +41,8 @@ export function jsonProblem(text: string): string {
   for (;;) {
     const closer = take('{') ? '}' : take('[') ? ']' : undefined;
     const opens = closer !== undefined && !take(closer);
-    const problem = closer === undefined ? scalar() : opens && closer === '}' ? key("Expected property name or '}'") : '';
+    const problem =
+      closer === undefined ? scalar() : opens && closer === '}' ? key("Expected property name or '}'") : '';
     if (problem !== '') return problem;
     if (opens) {
       closers.push(closer);
@@ -49,9 +50,11 @@ export function jsonProblem(text: string): string {
     }
     while (closers.length > 0 && take(closers.at(-1) as string)) closers.pop();
     skip(SPACE);
-    if (closers.length === 0) return at === text.length ? '' : `Unexpected non-whitespace character after JSON at position ${at}`;
+    if (closers.length === 0)
+      return at === text.length ? '' : `Unexpected non-whitespace character after JSON at position ${at}`;
     const isInObject = closers.at(-1) === '}';
-    if (!take(',')) return here(isInObject ? "Expected ',' or '}' after property value" : "Expected ',' or ']' after array element");
+    if (!take(','))
+      return here(isInObject ? "Expected ',' or '}' after property value" : "Expected ',' or ']' after array element");
     const inKey = isInObject ? key('Expected double-quoted property name') : '';
     if (inKey !== '') return inKey;
   }

@@ -5,7 +5,10 @@ import type { Edit } from './edits.ts';
 
 type Pair = readonly [string, string];
 
-export function moduleEdits(program: Program, source: string): Pick<Compiled, 'imports' | 'exports'> & { edits: Edit[] } {
+export function moduleEdits(
+  program: Program,
+  source: string,
+): Pick<Compiled, 'imports' | 'exports'> & { edits: Edit[] } {
   const edits: Edit[] = [];
   const imports: ModuleImport[] = [];
   const exports: Pair[] = [];

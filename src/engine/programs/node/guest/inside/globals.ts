@@ -3,7 +3,6 @@ import { uncaught } from './core/crash.ts';
 import { reword } from './core/errors.ts';
 import { checkCallback } from './core/loop.ts';
 import { lacking, stopIfEnded } from './core/output.ts';
-import { track } from './core/rejections.ts';
 import { timers } from './core/timers.ts';
 import { nodeConsole } from './modules/console.ts';
 import { webcrypto } from './modules/crypto.ts';
@@ -53,4 +52,4 @@ Object.assign(globalThis, timers, lackingGlobals, {
 });
 
 // compile.ts and scripts/run/node-guest.mjs write calls of these.
-Object.defineProperty(globalThis, '__orrery', { value: { caught, track, lacking, charsets } });
+Object.defineProperty(globalThis, '__orrery', { value: { caught, lacking, charsets } });

@@ -4,7 +4,6 @@
  */
 import './core/host.ts';
 import './core/errors.ts';
-import './core/rejections.ts';
 import './core/process.ts';
 import './globals.ts';
 import type { NodeInput, NodeOutput } from '../../protocol.ts';
@@ -13,7 +12,7 @@ import { system } from './core/host.ts';
 import { events, immediates, type Task, ticks } from './core/loop.ts';
 import { answered, calls, ending, hasEnded, printed } from './core/output.ts';
 import { deliverSignal, exit, nodeProcess } from './core/process.ts';
-import { nextUnhandled } from './core/rejections.ts';
+import { rejected, trackRejection } from './core/rejections.ts';
 import { nextTimerAt, takeDueTimer, waitsForTimer } from './core/timers.ts';
 import { deliverReply, waitsForReplies } from './http/calls.ts';
 import { listening, receive, waitsForRequests } from './http/server.ts';
@@ -61,7 +60,7 @@ function runNext(): boolean {
 
 function nextTask(): Task | undefined {
   if (!ticks.isEmpty) return ticks.take();
-  const rejection = nextUnhandled();
+  const rejection = rejected.take();
   if (rejection) return () => unhandled(rejection.reason, rejection.promise);
   const timer = timersDueAt === undefined ? undefined : takeDueTimer(timersDueAt);
   if (timer) return timer;
@@ -84,7 +83,9 @@ function collect(): string {
     answered: answered.takeAll(),
     calls: calls.takeAll(),
     listening: isAlive ? listening() : [],
-    handles: nodeProcess.eventNames().filter((name): name is string => typeof name === 'string' && name.startsWith('SIG')),
+    handles: nodeProcess
+      .eventNames()
+      .filter((name): name is string => typeof name === 'string' && name.startsWith('SIG')),
     nextTimerAt: isAlive ? nextTimerAt() : undefined,
     exitCode: ending.exitCode,
     limit: ending.limit,
@@ -92,4 +93,4 @@ function collect(): string {
   return JSON.stringify(output);
 }
 
-Object.defineProperty(globalThis, '__node', { value: { take, runNext, collect, preload }, configurable: true });
+Object.defineProperty(globalThis, '__node', { value: { take, runNext, collect, preload, trackRejection, uncaught }, configurable: true });

@@ -26,7 +26,7 @@ export function uncaught(thrown: unknown, origin = 'uncaughtException'): void {
 }
 
 export function unhandled(reason: unknown, promise: Promise<unknown>): void {
-  if (nodeProcess.emit('unhandledRejection', reason, promise)) return;
+  if (nodeProcess.emit('unhandledRejection', reword(reason), promise)) return;
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a ' +
     `promise which was not handled with .catch(). The promise rejected with the reason "${String(reason)}".`;

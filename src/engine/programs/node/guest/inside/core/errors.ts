@@ -22,7 +22,8 @@ export function reword<Value>(error: Value): Value {
   const frames = framesIn(error.stack);
   const known = MESSAGES.find(([pattern]) => pattern.test(error.message));
   if (known) error.message = error.message.replace(...known);
-  if (/^not a (function|constructor)$/.test(error.message)) error.message = `${calleeAt(frames[0])} is ${error.message}`;
+  if (/^not a (function|constructor)$/.test(error.message))
+    error.message = `${calleeAt(frames[0])} is ${error.message}`;
   setStack(error, frames);
   return error;
 }

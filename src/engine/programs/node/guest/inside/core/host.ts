@@ -7,10 +7,12 @@ const globals = globalThis as { __host?: Host };
 export const host = globals.__host as Host;
 delete globals.__host;
 
+const { parse } = JSON;
+
 /** For the calls that answer in JSON. */
 export function ask<Answer>(name: string, ...args: (string | number)[]): Answer {
   const text = host(name, ...args);
-  return text === undefined ? undefined : JSON.parse(text);
+  return parse(text ?? 'null');
 }
 
 export const convert = (name: string, ...args: string[]): string => host(name, ...args) as string;
@@ -24,7 +26,7 @@ export const system: NodeSystem = {
   writeFile: (path, text, append) => ask('writeFile', path, text, Number(append)) ?? undefined,
   makeDirectory: (path) => ask('makeDirectory', path) ?? undefined,
   remove: (path) => ask('remove', path) ?? undefined,
-  isPortTaken: (port) => ask('isPortTaken', port),
+  isPortTaken: (port) => Boolean(ask('isPortTaken', port)),
 };
 
 /** How the process was started. Packages may be loaded before that, into memory that many processes share. */

@@ -70,7 +70,8 @@ class Immediate {
 
 function clearTimeout(timer: unknown): void {
   if (timer instanceof Timeout) timer.close();
-  else if (typeof timer === 'number' || typeof timer === 'string') waiting.remove(({ id }) => id === Number(timer))?.close();
+  else if (typeof timer === 'number' || typeof timer === 'string')
+    waiting.remove(({ id }) => id === Number(timer))?.close();
 }
 
 export const timers = {

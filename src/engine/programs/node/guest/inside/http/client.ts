@@ -78,7 +78,8 @@ export class ClientRequest extends OutgoingMessage {
     );
     this.setHeaders(Object.entries(options.headers ?? {}));
     if (!this.hasHeader('host')) this.setHeader('Host', origin?.host ?? this.host);
-    if (options.auth && !this.hasHeader('authorization')) this.setHeader('Authorization', `Basic ${base64Of(options.auth, false)}`);
+    if (options.auth && !this.hasHeader('authorization'))
+      this.setHeader('Authorization', `Basic ${base64Of(options.auth, false)}`);
     if (options.timeout) this.setTimeout(options.timeout);
     const { signal } = options;
     if (signal?.aborted) this.destroy(abortError(signal.reason));

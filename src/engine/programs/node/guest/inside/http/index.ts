@@ -35,7 +35,9 @@ export const https = withLacking(clientOf('https:'), 'https.', 'createServer Ser
 const isIPv4 = (text: string): boolean => /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/.test(text);
 
 function isIPv6(text: string): boolean {
-  const halves = String(text).replace(/:([\d.]+)$/, (all, tail) => (isIPv4(tail) ? ':0:0' : all)).split('::');
+  const halves = String(text)
+    .replace(/:([\d.]+)$/, (all, tail) => (isIPv4(tail) ? ':0:0' : all))
+    .split('::');
   const groups = halves.filter(Boolean).flatMap((half) => half.split(':'));
   const fits = halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
   return fits && groups.every((group) => /^[\da-f]{1,4}$/i.test(group));

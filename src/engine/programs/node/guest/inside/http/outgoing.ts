@@ -96,7 +96,8 @@ export abstract class OutgoingMessage extends Stream {
 
   [WIRE_HEADERS](): Record<string, string> {
     const headers: Record<string, string> = {};
-    for (const [name, value] of this.#headers.values()) headers[name] = Array.isArray(value) ? value.join(', ') : `${value}`;
+    for (const [name, value] of this.#headers.values())
+      headers[name] = Array.isArray(value) ? value.join(', ') : `${value}`;
     return headers;
   }
 

@@ -20,7 +20,8 @@ const connections = new Queue<{ readonly server: Server; readonly socket: Socket
 
 const isLoopback = (address: string): boolean => /^(127\.|::1$)/.test(address);
 const bindingOf = (server: Server): Binding | undefined => bindings.list().find((one) => one.server === server);
-const socketsOf = (server: Server): Socket[] => connections.list().flatMap((one) => (one.server === server ? one.socket : []));
+const socketsOf = (server: Server): Socket[] =>
+  connections.list().flatMap((one) => (one.server === server ? one.socket : []));
 
 export const listening = (): { port: number; isLocal: boolean }[] =>
   bindings.list().map(({ port, address }) => ({ port, isLocal: isLoopback(address) }));
@@ -46,7 +47,8 @@ export class Server extends EventEmitter {
   }
 
   listen(...args: unknown[]): this {
-    if (this.listening) throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
+    if (this.listening)
+      throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
     if (typeof args.at(-1) === 'function') this.once('listening', args.pop() as () => void);
     const [first, second] = args;
     const options: { port?: unknown; host?: unknown; path?: unknown } =
@@ -62,7 +64,8 @@ export class Server extends EventEmitter {
     const given = typeof host === 'string' ? host : '';
     const address = names[given] ?? given;
     if (!/^[\d.]+$|:/.test(address)) return lookupError(address);
-    const isTaken = (port: number): boolean => bindings.list().some((one) => one.port === port) || system.isPortTaken(port);
+    const isTaken = (port: number): boolean =>
+      bindings.list().some((one) => one.port === port) || system.isPortTaken(port);
     // Linux's net.ipv4.ip_local_port_range.
     let port = wanted || 32_768 + Math.floor(system.random() * 28_000);
     while (wanted === 0 && isTaken(port)) port++;
@@ -80,7 +83,10 @@ export class Server extends EventEmitter {
   close(callback?: (error?: Error) => void): this {
     const wasListening = bindings.remove(({ server }) => server === this) !== undefined;
     if (typeof callback === 'function')
-      this.once('close', wasListening ? callback : () => callback(codedError('ERR_SERVER_NOT_RUNNING', 'Server is not running.')));
+      this.once(
+        'close',
+        wasListening ? callback : () => callback(codedError('ERR_SERVER_NOT_RUNNING', 'Server is not running.')),
+      );
     closeIfDrained(this);
     return this;
   }

@@ -9,7 +9,8 @@ export interface Importable {
   run(): Promise<void> | undefined;
 }
 
-const emptyNamespace = (): Record<string, unknown> => Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } });
+const emptyNamespace = (): Record<string, unknown> =>
+  Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } });
 
 const expose = (object: object, name: string, get: () => unknown): boolean =>
   Reflect.defineProperty(object, name, { get, enumerable: true, configurable: true });
@@ -24,7 +25,8 @@ export function importableOf(load: () => unknown): Importable {
       // A missing module has every name, so that only using one is reported.
       Object.setPrototypeOf(namespace, IS_LACKING in exports ? exports : null);
       for (const name of Object.getOwnPropertyNames(exports))
-        if (typeof exports !== 'function' || !/^(length|name|prototype)$/.test(name)) expose(namespace, name, () => exports[name]);
+        if (typeof exports !== 'function' || !/^(length|name|prototype)$/.test(name))
+          expose(namespace, name, () => exports[name]);
       expose(namespace, 'default', load);
       return undefined;
     },
@@ -42,7 +44,13 @@ export class EsModule implements Importable {
   private readonly find: (id: string) => Importable;
   private readonly runBody: (scope: object) => Promise<void> | undefined;
 
-  constructor(compiled: Compiled, meta: { url: string }, find: (id: string) => Importable, load: unknown, code: () => string) {
+  constructor(
+    compiled: Compiled,
+    meta: { url: string },
+    find: (id: string) => Importable,
+    load: unknown,
+    code: () => string,
+  ) {
     const { exports, isAsync } = compiled;
     this.compiled = { ...compiled, code: '' };
     this.find = find;

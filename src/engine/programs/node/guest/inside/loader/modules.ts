@@ -5,7 +5,6 @@ import { excerpt } from '../core/crash.ts';
 import { codedError, wrongType } from '../core/errors.ts';
 import { ask, isAtLeast, system } from '../core/host.ts';
 import { lacks } from '../core/output.ts';
-import { track } from '../core/rejections.ts';
 import { evaluate } from '../core/scripts.ts';
 import { contentOf } from '../modules/files.ts';
 import { BUILT_INS, builtIn } from '../modules/index.ts';
@@ -65,7 +64,11 @@ function notFound(id: string, requireStack: readonly string[]): Error {
 
 export function requireFor(module: Module): (id: string) => unknown {
   const require = (id: string): unknown => module.require(id);
-  return Object.assign(require, { main, cache, resolve: (id: string) => (builtIn(id) ? id : located(id, module).path) });
+  return Object.assign(require, {
+    main,
+    cache,
+    resolve: (id: string) => (builtIn(id) ? id : located(id, module).path),
+  });
 }
 
 /** A file that has been parsed, and its kind. */
@@ -113,7 +116,8 @@ function open({ path, bundled }: Resolved, parent: Module | null, isMain = false
 }
 
 /** The text that runs is not kept, because it is only needed to word an error. */
-const codeOf = (path: string, kind: string) => (): string => ask<Compiled>('compile', system.readFile(path) ?? '', kind).code;
+const codeOf = (path: string, kind: string) => (): string =>
+  ask<Compiled>('compile', system.readFile(path) ?? '', kind).code;
 
 function runCommonJs(module: Module, code: string): void {
   const { exports, filename, path } = module;
@@ -126,7 +130,10 @@ function load(resolved: Resolved, parent: Module): unknown {
   const module = open(resolved, parent);
   if (module instanceof Module) return module.exports;
   if (!mixesModules())
-    throw codedError('ERR_REQUIRE_ESM', `require() of ES Module ${resolved.path} from ${parent.filename} not supported.`);
+    throw codedError(
+      'ERR_REQUIRE_ESM',
+      `require() of ES Module ${resolved.path} from ${parent.filename} not supported.`,
+    );
   if (module.run() === undefined) return module.namespace;
   const message = 'require() cannot be used on an ESM graph with top-level await. Use import() instead.';
   throw codedError('ERR_REQUIRE_ASYNC_MODULE', message);
@@ -149,12 +156,18 @@ function locatedImport(id: string, from: string): Resolved {
   if (!isPath(id) && !id.startsWith('file:')) {
     const found = resolveName(id, dirname(from), 'import');
     if (found) return found;
-    throw codedError('ERR_MODULE_NOT_FOUND', `Cannot find package '${/^(@[^/]+\/)?[^/]*/.exec(id)?.[0]}' imported from ${from}`);
+    throw codedError(
+      'ERR_MODULE_NOT_FOUND',
+      `Cannot find package '${/^(@[^/]+\/)?[^/]*/.exec(id)?.[0]}' imported from ${from}`,
+    );
   }
   const path = isPath(id) ? resolve(dirname(from), id) : fileURLToPath(id);
   if (isFile(path)) return { path };
   if (system.stat(path))
-    throw codedError('ERR_UNSUPPORTED_DIR_IMPORT', `Directory import '${path}' is not supported resolving ES modules imported from ${from}`);
+    throw codedError(
+      'ERR_UNSUPPORTED_DIR_IMPORT',
+      `Directory import '${path}' is not supported resolving ES modules imported from ${from}`,
+    );
   const near = fileAt(path);
   const hint = near ? `\nDid you mean to import "${relative(dirname(from), near).replace(/^(?!\.)/, './')}"?` : '';
   throw codedError('ERR_MODULE_NOT_FOUND', `Cannot find module '${path}' imported from ${from}${hint}`);
@@ -165,19 +178,19 @@ function importable(id: string, from: string): Importable {
   const resolved = locatedImport(id, from);
   const { path, bundled } = resolved;
   const isModule =
-    esModules.has(path) || (!bundled && !path.endsWith('.json') && compiledFile(path, contentOf(path), typeOf(path)).isModule);
+    esModules.has(path) ||
+    (!bundled && !path.endsWith('.json') && compiledFile(path, contentOf(path), typeOf(path)).isModule);
   // CommonJS runs only when its turn comes, so that `import 'dotenv/config'` is done before the next import.
   return isModule ? (open(resolved, null) as EsModule) : importableOf(() => (open(resolved, null) as Module).exports);
 }
 
 export function importerFor(from: string): (id: unknown) => Promise<object> {
-  const imported = async (id: unknown): Promise<object> => {
+  return async (id: unknown): Promise<object> => {
     await undefined;
     const module = importable(String(id), from);
     await module.run();
     return module.namespace;
   };
-  return (id) => track(imported(id));
 }
 
 /** Returns a promise if the file waits at its top level. */

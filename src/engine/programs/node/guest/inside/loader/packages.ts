@@ -27,7 +27,13 @@ function bundleOf(id: string): Bundle {
   const head = '(function(exports,require,module,__filename,__dirname){';
   const script = evaluate<Script>(path, [head, host('package', id) ?? '', '})']);
   const module = { exports: bundle.packages };
-  script(module.exports, (name) => builtIn(name) ?? bundle.requireOther?.(name), module, `/${path}`, dirname(`/${path}`));
+  script(
+    module.exports,
+    (name) => builtIn(name) ?? bundle.requireOther?.(name),
+    module,
+    `/${path}`,
+    dirname(`/${path}`),
+  );
   bundles.set(id, Object.assign(bundle, { packages: module.exports }));
   return bundle;
 }

@@ -91,7 +91,9 @@ function mapped(root: string, map: unknown, key: string, condition: string): str
   const isTable = typeof map === 'object' && map !== null && Object.keys(map).some((one) => /^[.#]/.test(one));
   const targetOf = (value: unknown): string | undefined => {
     if (typeof value !== 'object' || value === null) return typeof value === 'string' ? value : undefined;
-    const fitting = Object.entries(value).filter(([name]) => Array.isArray(value) || [condition, 'node', 'default'].includes(name));
+    const fitting = Object.entries(value).filter(
+      ([name]) => Array.isArray(value) || [condition, 'node', 'default'].includes(name),
+    );
     return fitting.map(([, inner]) => targetOf(inner)).find(Boolean);
   };
   for (const [pattern, value] of isTable ? Object.entries(map) : [['.', map] as const]) {

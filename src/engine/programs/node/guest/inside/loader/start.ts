@@ -63,7 +63,8 @@ export function start(input: NodeStart): Promise<unknown> | undefined {
   Object.assign(nodeProcess.env, input.env);
   const words = [...input.args];
   const options = [...takeOptions(input.env.NODE_OPTIONS?.split(' ').filter(Boolean) ?? []), ...takeOptions(words)];
-  const valuesOf = (...names: string[]): string[] => options.flatMap(([name, value]) => (names.includes(name) ? value : []));
+  const valuesOf = (...names: string[]): string[] =>
+    options.flatMap(([name, value]) => (names.includes(name) ? value : []));
   if (valuesOf('--version').length > 0) return void print(`${input.version}\n`, false);
   for (const path of valuesOf('--env-file', '--env-file-if-exists')) {
     if (system.stat(resolve(path))) loadEnvFile(path);
@@ -97,7 +98,8 @@ export function start(input: NodeStart): Promise<unknown> | undefined {
 function runText(module: Module, text: string, type: string | undefined, prints: boolean): Promise<void> | undefined {
   const compiled = compiledFile('[eval]', text, type);
   if (compiled.isModule) return esModuleOf(module.filename, compiled, true).run();
-  for (const [name, value] of Object.entries(BUILT_INS)) if (name === 'crypto' || !(name in globalThis)) Reflect.set(globalThis, name, value);
+  for (const [name, value] of Object.entries(BUILT_INS))
+    if (name === 'crypto' || !(name in globalThis)) Reflect.set(globalThis, name, value);
   Object.assign(globalThis, {
     module,
     exports: module.exports,

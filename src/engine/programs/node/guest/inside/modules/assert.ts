@@ -1,6 +1,5 @@
 /** Source: Node's lib/assert.js. The messages show both values, but no comparison line by line. */
 import { withLacking } from '../core/output.ts';
-import { track } from '../core/rejections.ts';
 import { inspect } from './inspect.ts';
 
 type Message = string | Error | undefined;
@@ -26,7 +25,8 @@ export function isDeepEqual(a: unknown, b: unknown, isStrict = true, open: reado
     return isStrict ? Object.is(a, b) : isLooselyEqual(a, b);
   if (a === b || open.includes(a)) return true;
   const same = (x: unknown, y: unknown): boolean => isDeepEqual(x, y, isStrict, [...open, a]);
-  if (isStrict ? Object.getPrototypeOf(a) !== Object.getPrototypeOf(b) : Array.isArray(a) !== Array.isArray(b)) return false;
+  if (isStrict ? Object.getPrototypeOf(a) !== Object.getPrototypeOf(b) : Array.isArray(a) !== Array.isArray(b))
+    return false;
   if (a instanceof Date && Number(a) !== Number(b)) return false;
   if ((a instanceof RegExp || a instanceof Error) && String(a) !== String(b)) return false;
   if (a instanceof Map || a instanceof Set) {
@@ -34,7 +34,10 @@ export function isDeepEqual(a: unknown, b: unknown, isStrict = true, open: reado
     if (a.size !== others.length || ![...a].every((one) => others.some((other) => same(one, other)))) return false;
   }
   const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && same(Reflect.get(a, key), Reflect.get(b, key)));
+  return (
+    keys.length === Object.keys(b).length &&
+    keys.every((key) => key in b && same(Reflect.get(a, key), Reflect.get(b, key)))
+  );
 }
 
 function comparison(operator: string, holds: (a: unknown, b: unknown) => boolean, heading: string, sign: string) {
@@ -51,7 +54,8 @@ function checkThrown(error: unknown, expected: unknown): void {
     wanted instanceof RegExp ? wanted.test(String(actual)) : isDeepEqual(actual, wanted);
   const isRight =
     typeof expected === 'function'
-      ? (expected.prototype && error instanceof expected) || (!(expected.prototype instanceof Error) && expected(error) === true)
+      ? (expected.prototype && error instanceof expected) ||
+        (!(expected.prototype instanceof Error) && expected(error) === true)
       : expected instanceof RegExp
         ? fits(error, expected)
         : Object.entries(expected as object).every(([key, value]) => fits(Reflect.get(Object(error), key), value));
@@ -59,7 +63,8 @@ function checkThrown(error: unknown, expected: unknown): void {
 }
 
 function ok(value: unknown, message?: Message): void {
-  if (!value) raise(message, 'The expression evaluated to a falsy value', { actual: value, expected: true, operator: '==' });
+  if (!value)
+    raise(message, 'The expression evaluated to a falsy value', { actual: value, expected: true, operator: '==' });
 }
 
 const functions = {
@@ -73,7 +78,12 @@ const functions = {
   deepEqual: comparison('deepEqual', (a, b) => isDeepEqual(a, b, false), 'to be loosely deep-equal', '!='),
   notDeepEqual: comparison('notDeepEqual', (a, b) => !isDeepEqual(a, b, false), 'not to be loosely deep-equal', '=='),
   deepStrictEqual: comparison('deepStrictEqual', isDeepEqual, 'to be strictly deep-equal', '!=='),
-  notDeepStrictEqual: comparison('notDeepStrictEqual', (a, b) => !isDeepEqual(a, b), 'not to be strictly deep-equal', '==='),
+  notDeepStrictEqual: comparison(
+    'notDeepStrictEqual',
+    (a, b) => !isDeepEqual(a, b),
+    'not to be strictly deep-equal',
+    '===',
+  ),
   match: comparison('match', (text, pattern) => (pattern as RegExp).test(text as string), 'to match', 'does not match'),
   ifError(error: unknown): void {
     if (error !== undefined && error !== null) throw error;
@@ -89,7 +99,7 @@ const functions = {
     raise(undefined, 'Missing expected exception.');
   },
   rejects: (work: unknown, expected?: unknown): Promise<void> =>
-    track(Promise.resolve(typeof work === 'function' ? work() : work)).then(
+    Promise.resolve(typeof work === 'function' ? work() : work).then(
       () => raise(undefined, 'Missing expected rejection.'),
       (error) => checkThrown(error, expected),
     ),
@@ -104,4 +114,5 @@ export const strict = Object.assign(ok.bind(undefined), functions, {
 
 export const assert = Object.assign(ok.bind(undefined), functions, { strict });
 
-for (const module of [assert, strict]) withLacking(module, 'assert.', 'doesNotMatch doesNotReject partialDeepStrictEqual');
+for (const module of [assert, strict])
+  withLacking(module, 'assert.', 'doesNotMatch doesNotReject partialDeepStrictEqual');

@@ -72,10 +72,15 @@ export const crypto = withLacking(
     getHashes: () => [...HASHES],
     createHash: (algorithm: string) => new Hash(algorithm),
     createHmac: (algorithm: string, key: unknown) => new Hash(algorithm, written(key, undefined, 'key')),
-    hash: (algorithm: string, data: unknown, encoding: BufferEncoding = 'hex') => new Hash(algorithm).update(data).digest(encoding),
+    hash: (algorithm: string, data: unknown, encoding: BufferEncoding = 'hex') =>
+      new Hash(algorithm).update(data).digest(encoding),
     timingSafeEqual(one: Uint8Array, other: Uint8Array): boolean {
       if (one.length === other.length) return one.every((byte, i) => byte === other[i]);
-      throw codedError('ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH', 'Input buffers must have the same byte length', RangeError);
+      throw codedError(
+        'ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH',
+        'Input buffers must have the same byte length',
+        RangeError,
+      );
     },
   },
   'crypto.',

@@ -12,7 +12,14 @@ export type Options =
   | string
   | null
   | undefined
-  | { encoding?: string; flag?: string; recursive?: boolean; force?: boolean; withFileTypes?: boolean; throwIfNoEntry?: boolean };
+  | {
+      encoding?: string;
+      flag?: string;
+      recursive?: boolean;
+      force?: boolean;
+      withFileTypes?: boolean;
+      throwIfNoEntry?: boolean;
+    };
 
 export const optionsOf = (options: Options): Exclude<Options, string | null | undefined> =>
   typeof options === 'string' ? { encoding: options } : (options ?? {});
@@ -37,7 +44,8 @@ function change(syscall: string, path: unknown, work: (path: string) => string |
   if (code !== undefined) fail(code, syscall, path);
 }
 
-const found = (path: unknown, syscall: string): NodeStat => system.stat(absolute(path)) ?? fail('ENOENT', syscall, path);
+const found = (path: unknown, syscall: string): NodeStat =>
+  system.stat(absolute(path)) ?? fail('ENOENT', syscall, path);
 
 class Entry {
   readonly #isDirectory: boolean;
@@ -117,7 +125,10 @@ function readdir(path: unknown, options?: Options): (string | Dirent)[] {
     if (isDirectory(name)) names.push(...namesIn(join(absolute(path), name)).map((inner) => join(name, inner)));
   if (!withFileTypes) return names;
   return names.map((name) =>
-    Object.assign(new Dirent(isDirectory(name)), { name: name.replace(/.*\//, ''), parentPath: join(nameOf(path), dirname(name)) }),
+    Object.assign(new Dirent(isDirectory(name)), {
+      name: name.replace(/.*\//, ''),
+      parentPath: join(nameOf(path), dirname(name)),
+    }),
   );
 }
 

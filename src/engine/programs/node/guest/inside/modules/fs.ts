@@ -2,7 +2,6 @@
 import { convert } from '../core/host.ts';
 import { checkCallback, events } from '../core/loop.ts';
 import { stopIfEnded, withLacking } from '../core/output.ts';
-import { track } from '../core/rejections.ts';
 import { ServerResponse } from '../http/response.ts';
 import { bytesOf } from './buffer.ts';
 import { contentOf, Dirent, files, type Options, optionsOf, Stats } from './files.ts';
@@ -124,14 +123,12 @@ for (const [name, work] of Object.entries(files) as [string, (...args: unknown[]
   };
   if (name === 'exists') continue;
   promises[name] = (...args: unknown[]): Promise<unknown> =>
-    track(
-      new Promise((resolve, reject) =>
+    new Promise((resolve, reject) =>
         later(
           () => work(...args),
           (error, result) => (error ? reject(error) : resolve(result)),
         ),
-      ),
-    );
+      );
 }
 
 withLacking(fs, 'fs.', `${`${LACKING} ${BY_DESCRIPTOR}`.replace(/\w+/g, '$& $&Sync')} watch watchFile unwatchFile`);

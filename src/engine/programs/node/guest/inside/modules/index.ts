@@ -7,7 +7,6 @@ import { started, system } from '../core/host.ts';
 import type { Callback } from '../core/loop.ts';
 import { lacking, withLacking } from '../core/output.ts';
 import { nodeProcess } from '../core/process.ts';
-import { track } from '../core/rejections.ts';
 import { timers } from '../core/timers.ts';
 import { http, https, net } from '../http/index.ts';
 import { abortError } from '../web/events.ts';
@@ -21,9 +20,12 @@ import { stream } from './stream.ts';
 import { url } from './url.ts';
 import { PROMISIFIED, types, util } from './util.ts';
 
-function sleep(ms?: number, value?: unknown, { signal, ref = true }: { signal?: AbortSignal; ref?: boolean } = {}): Promise<unknown> {
-  return track(
-    new Promise((resolve, reject) => {
+function sleep(
+  ms?: number,
+  value?: unknown,
+  { signal, ref = true }: { signal?: AbortSignal; ref?: boolean } = {},
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
       const timer = timers.setTimeout(resolve, ms, value);
       const abort = (): void => {
         timer.close();
@@ -32,8 +34,7 @@ function sleep(ms?: number, value?: unknown, { signal, ref = true }: { signal?: 
       if (!ref) timer.unref();
       if (signal?.aborted) abort();
       signal?.addEventListener('abort', abort);
-    }),
-  );
+    });
 }
 
 const timerPromises = {

@@ -25,7 +25,8 @@ class Url {
   }
 }
 
-const PARTS = /^(?:([a-z][a-z\d+.-]*:)(?:(\/\/)(?:([^/?#]*)@)?(\[[^\]]*\]|[^/?#:]*)(?::(\d*))?)?)?([^?#]*)(\?[^#]*)?(#.*)?$/i;
+const PARTS =
+  /^(?:([a-z][a-z\d+.-]*:)(?:(\/\/)(?:([^/?#]*)@)?(\[[^\]]*\]|[^/?#:]*)(?::(\d*))?)?)?([^?#]*)(\?[^#]*)?(#.*)?$/i;
 
 function parse(text: unknown, parsesQuery = false): Url {
   if (typeof text !== 'string') throw wrongType('url', 'of type string', text);
@@ -55,7 +56,8 @@ function format(given: string | URL | Partial<Url>): string {
   const hasSlashes = given.slashes || (host !== '' && /^(https?|ftp|wss?|file):$/.test(protocol));
   const user = auth && host ? `${encodeURIComponent(auth).replace('%3A', ':')}@` : '';
   const search = given.search || (typeof query === 'object' ? querystring.stringify(query) : '');
-  const prefixed = (sign: string, text?: string | null): string => (!text || text.startsWith(sign) ? (text ?? '') : sign + text);
+  const prefixed = (sign: string, text?: string | null): string =>
+    !text || text.startsWith(sign) ? (text ?? '') : sign + text;
   return `${protocol}${hasSlashes ? '//' : ''}${user}${host}${prefixed(hasSlashes ? '/' : '', pathname)}${prefixed('?', search)}${prefixed('#', hash)}`;
 }
 
@@ -77,7 +79,8 @@ export const url = withLacking(
     format,
     fileURLToPath,
     pathToFileURL,
-    resolve: (from: string, to: string): string => new URL(to, new URL(from, 'resolve://')).href.replace(/^resolve:\/\//, ''),
+    resolve: (from: string, to: string): string =>
+      new URL(to, new URL(from, 'resolve://')).href.replace(/^resolve:\/\//, ''),
   },
   'url.',
   'domainToASCII domainToUnicode urlToHttpOptions',

@@ -1,7 +1,6 @@
 /** Source: Node's lib/util.js. */
 import { type Callback, nextTick } from '../core/loop.ts';
 import { withLacking } from '../core/output.ts';
-import { track } from '../core/rejections.ts';
 import { TextDecoder, TextEncoder } from '../web/text.ts';
 import { isDeepEqual } from './assert.ts';
 import { format, formatWithOptions, inspect, stripVTControlCharacters } from './inspect.ts';
@@ -10,11 +9,9 @@ export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
 
 function promisify(work: Callback & { [PROMISIFIED]?: Callback }): Callback {
   function promised(this: unknown, ...args: unknown[]): Promise<unknown> {
-    return track(
-      new Promise((resolve, reject) =>
+    return new Promise((resolve, reject) =>
         work.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
-      ),
-    );
+      );
   }
   return work[PROMISIFIED] ?? promised;
 }
@@ -40,7 +37,8 @@ export function parseEnv(text: string): Record<string, string> {
 }
 
 const tagged = (tag: string) => (value: unknown) => Object.prototype.toString.call(value) === `[object ${tag}]`;
-const TAGS = 'ArrayBuffer AsyncFunction DataView Date GeneratorFunction Map Promise RegExp Set Uint8Array WeakMap WeakSet';
+const TAGS =
+  'ArrayBuffer AsyncFunction DataView Date GeneratorFunction Map Promise RegExp Set Uint8Array WeakMap WeakSet';
 
 export const types = withLacking(
   { ...Object.fromEntries(TAGS.split(' ').map((tag) => [`is${tag}`, tagged(tag)])), isNativeError: tagged('Error') },

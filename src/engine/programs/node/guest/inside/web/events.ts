@@ -3,7 +3,12 @@ import { timers } from '../core/timers.ts';
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void };
 
-const CODES: Readonly<Record<string, number>> = { InvalidCharacterError: 5, AbortError: 20, TimeoutError: 23, DataCloneError: 25 };
+const CODES: Readonly<Record<string, number>> = {
+  InvalidCharacterError: 5,
+  AbortError: 20,
+  TimeoutError: 23,
+  DataCloneError: 25,
+};
 
 export class DOMException extends Error {
   constructor(message = '', name = 'Error') {
@@ -62,7 +67,8 @@ class AbortSignal extends EventTarget {
 
   static timeout(ms: number): AbortSignal {
     const signal = new AbortSignal();
-    const expire = (): void => abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+    const expire = (): void =>
+      abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
     timers.setTimeout(expire, ms).unref();
     return signal;
   }
@@ -81,7 +87,10 @@ class AbortSignal extends EventTarget {
   }
 }
 
-function abort(signal: AbortSignal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')): void {
+function abort(
+  signal: AbortSignal,
+  reason: unknown = new DOMException('This operation was aborted', 'AbortError'),
+): void {
   if (signal.aborted) return;
   signal.aborted = true;
   signal.reason = reason;

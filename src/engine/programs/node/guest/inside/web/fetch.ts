@@ -1,7 +1,6 @@
 /** fetch, with the headers and errors of undici, which is Node's (lib/web/fetch/index.js there). */
 import type { NodeReply, NodeResponse } from '../../../protocol.ts';
 import { lacks } from '../core/output.ts';
-import { track } from '../core/rejections.ts';
 import { call, connectionError } from '../http/calls.ts';
 import { STATUS_CODES } from '../http/codes.ts';
 import { byteLength, bytesOf, readable, written } from '../modules/buffer.ts';
@@ -14,7 +13,8 @@ class Headers {
   readonly #values = new Map<string, string>();
 
   constructor(given: Pairs = {}) {
-    for (const [name, value] of Symbol.iterator in given ? given : Object.entries(given)) this.append(String(name), value);
+    for (const [name, value] of Symbol.iterator in given ? given : Object.entries(given))
+      this.append(String(name), value);
   }
 
   get(name: string): string | null {
@@ -135,7 +135,8 @@ class Request extends Body {
     this.method = (options.method ?? from?.method ?? 'GET').toUpperCase();
     this.signal = options.signal ?? from?.signal;
     this.redirect = options.redirect ?? from?.redirect ?? 'follow';
-    if (this[TEXT] !== '' && /^(GET|HEAD)$/.test(this.method)) throw new TypeError('Request with GET/HEAD method cannot have body.');
+    if (this[TEXT] !== '' && /^(GET|HEAD)$/.test(this.method))
+      throw new TypeError('Request with GET/HEAD method cannot have body.');
   }
 }
 
@@ -167,7 +168,7 @@ class Response extends Body {
 const MOST_REDIRECTS = 20;
 const failed = (cause: Error): Error => new TypeError('fetch failed', { cause });
 
-async function follow(input: unknown, options?: RequestOptions): Promise<Response> {
+async function fetch(input: unknown, options?: RequestOptions): Promise<Response> {
   let request = new Request(input, options);
   for (let redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
     const { status, headers, body } = await send(request);
@@ -217,7 +218,5 @@ function send(request: Request): Promise<NodeResponse> {
     signal?.addEventListener('abort', abort);
   });
 }
-
-const fetch = (input: unknown, options?: RequestOptions): Promise<Response> => track(follow(input, options));
 
 Object.assign(globalThis, { fetch, Headers, Request, Response });

@@ -48,15 +48,27 @@ function dateFormat(name: string, defaults: Intl.DateTimeFormatOptions, decisive
 }
 
 const CURRENCIES: Readonly<Record<string, string>> = { USD: '$', EUR: '€', GBP: '£', INR: '₹' };
-const NUMBER_OPTIONS = ['minimumFractionDigits', 'maximumFractionDigits', 'useGrouping', 'style=decimal', 'style=percent', 'style=currency'];
+const NUMBER_OPTIONS = [
+  'minimumFractionDigits',
+  'maximumFractionDigits',
+  'useGrouping',
+  'style=decimal',
+  'style=percent',
+  'style=currency',
+];
 
 function formatNumber(value: number | bigint, locale?: unknown, options: Intl.NumberFormatOptions = {}): string {
-  check('toLocaleString', locale, options, [...NUMBER_OPTIONS, ...Object.keys(CURRENCIES).map((code) => `currency=${code}`)]);
+  check('toLocaleString', locale, options, [
+    ...NUMBER_OPTIONS,
+    ...Object.keys(CURRENCIES).map((code) => `currency=${code}`),
+  ]);
   const { style = 'decimal', currency = '', useGrouping = true } = options;
-  const least = options.minimumFractionDigits ?? (style === 'currency' ? Math.min(2, options.maximumFractionDigits ?? 2) : 0);
+  const least =
+    options.minimumFractionDigits ?? (style === 'currency' ? Math.min(2, options.maximumFractionDigits ?? 2) : 0);
   const most = options.maximumFractionDigits ?? Math.max(least, style === 'decimal' ? 3 : 0);
   const size = Math.abs(Number(value)) * (style === 'percent' ? 100 : 1);
-  const plain = typeof value === 'bigint' ? String(value).replace('-', '') : size.toFixed(most).replace('Infinity', '∞');
+  const plain =
+    typeof value === 'bigint' ? String(value).replace('-', '') : size.toFixed(most).replace('Infinity', '∞');
   const [whole = '', fraction = ''] = plain.split('.');
   const decimals = fraction.replace(/0+$/, '').padEnd(least, '0');
   const text = (useGrouping ? whole.replace(/\B(?=(\d{3})+$)/g, ',') : whole) + (decimals && `.${decimals}`);
@@ -86,14 +98,20 @@ define(BigInt.prototype, 'toLocaleString', (self: bigint, ...args) => formatNumb
 // V8 names the zone, and QuickJS does not.
 for (const name of ['toString', 'toTimeString'] as const) {
   const native = Date.prototype[name];
-  define(Date.prototype, name, (date: Date) => native.call(date).replace(/GMT\+0000$/, '$& (Coordinated Universal Time)'));
+  define(Date.prototype, name, (date: Date) =>
+    native.call(date).replace(/GMT\+0000$/, '$& (Coordinated Universal Time)'),
+  );
 }
 
 // QuickJS compares code points, which puts all capitals first.
 define(String.prototype, 'localeCompare', (self: string, other: unknown) => {
   const compared = (key: (text: string) => string): number =>
     Number(key(String(self)) > key(String(other))) - Number(key(String(self)) < key(String(other)));
-  const letters = (text: string): string => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toLowerCase();
+  const letters = (text: string): string =>
+    text
+      .normalize('NFD')
+      .replace(/[\u0300-\u036f]/g, '')
+      .toLowerCase();
   return compared(letters) || compared((text) => text.toLowerCase()) || 0 - compared(String);
 });
 

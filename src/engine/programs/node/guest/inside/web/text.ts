@@ -33,7 +33,9 @@ export class TextDecoder {
   }
 
   decode(data: ArrayBuffer | ArrayBufferView = new ArrayBuffer(0), options?: { stream?: boolean }): string {
-    const given = ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data);
+    const given = ArrayBuffer.isView(data)
+      ? Buffer.from(data.buffer, data.byteOffset, data.byteLength)
+      : Buffer.from(data);
     const bytes = this.#held.length > 0 ? Buffer.concat([this.#held, given]) : given;
     const encoding = encodingOf(this.encoding);
     const end = options?.stream && encoding === 'utf8' ? completeLength(bytes) : bytes.length;

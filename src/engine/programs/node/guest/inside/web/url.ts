@@ -28,7 +28,10 @@ const inQuery = (text: string): string => escaped(text, /[^!-~]+|["#<>]/g).repla
 
 function normalised(path: string): string {
   const segments: string[] = [];
-  for (const segment of path.replace(/\/\.\.?$/, '$&/').replace(/^\//, '').split('/')) {
+  for (const segment of path
+    .replace(/\/\.\.?$/, '$&/')
+    .replace(/^\//, '')
+    .split('/')) {
     if (segment === '..') segments.pop();
     else if (segment !== '.') segments.push(segment);
   }
@@ -37,7 +40,8 @@ function normalised(path: string): string {
 
 function parsed(input: string, base?: Parts): Parts | undefined {
   const text = input.trim().replace(/[\t\n\r]/g, '');
-  const [, scheme, written = '', search, hash = ''] = /^([a-z][a-z\d+.-]*:)?([^?#]*)(\?[^#]*)?(#.*)?$/i.exec(text) ?? [];
+  const [, scheme, written = '', search, hash = ''] =
+    /^([a-z][a-z\d+.-]*:)?([^?#]*)(\?[^#]*)?(#.*)?$/i.exec(text) ?? [];
   const protocol = scheme?.toLowerCase() ?? base?.protocol;
   if (protocol === undefined) return undefined;
   const isSpecial = protocol in DEFAULT_PORTS;
@@ -51,7 +55,15 @@ function parsed(input: string, base?: Parts): Parts | undefined {
     return { ...base, ...tail, pathname };
   }
   if ((!isSpecial || isFile) && !rest.startsWith('//'))
-    return { protocol, username: '', password: '', hostname: isFile ? '' : undefined, port: '', pathname: rest, ...tail };
+    return {
+      protocol,
+      username: '',
+      password: '',
+      hostname: isFile ? '' : undefined,
+      port: '',
+      pathname: rest,
+      ...tail,
+    };
   const authority = /^(?:([^/:]*)(?::([^/]*))?@)?(\[[\da-f:.]+\]|[^\s/:<>@[\]^|]*)(?::(\d*))?(\/.*)?$/i;
   const match = authority.exec(isSpecial && !isFile ? rest.replace(/^\/+/, '') : rest.slice(2));
   if (match === null) return undefined;
@@ -107,7 +119,8 @@ export class URL {
   declare hash: string;
 
   static {
-    const prefixed = (sign: string, text: string): string => (text === '' || text.startsWith(sign) ? text : sign + text);
+    const prefixed = (sign: string, text: string): string =>
+      text === '' || text.startsWith(sign) ? text : sign + text;
     const setters: Record<keyof Parts, (value: string, parts: Parts) => string> = {
       protocol: (value) => value.toLowerCase().replace(/:?$/, ':'),
       username: (value) => escaped(value, /[^!-~]+|[/:@]/g),
@@ -175,7 +188,11 @@ export class URL {
     return this.href;
   }
 
-  [Symbol.for('nodejs.util.inspect.custom')](_depth: number, _options: object, show: (value: unknown) => string): string {
+  [Symbol.for('nodejs.util.inspect.custom')](
+    _depth: number,
+    _options: object,
+    show: (value: unknown) => string,
+  ): string {
     return `URL ${show(Object.fromEntries(SHOWN.map((name) => [name, Reflect.get(this, name)])))}`;
   }
 }

@@ -1,0 +1,199 @@
+/** For tests: runs a small app under the layer, and under the real Node.js that runs the tests. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { hostname, tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { fromUtf8, utf8 } from '../../../../model/text/utf8.ts';
+import { Machine } from '../machine/machine.ts';
+import type { NodeMemory } from '../machine/memory.ts';
+import { newSystem } from '../machine/test-machine.ts';
+import type { NodeInput, NodeOutput, NodeRequest, NodeResponse } from '../protocol.ts';
+import { CONVERSIONS, LAYER, packageSource } from './index.ts';
+
+type Request = Pick<NodeRequest, 'method' | 'path' | 'headers' | 'body'>;
+
+export interface App {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly files: Readonly<Record<string, string>>;
+  /** Folders in the project's node_modules. */
+  readonly installed: readonly string[];
+  /** They are sent once the app has printed "ready", and then it gets SIGTERM. */
+  readonly requests: readonly Request[];
+}
+
+export interface Result {
+  readonly responses: (NodeResponse | undefined)[];
+  stdout: string;
+  stderr: string;
+  exitCode?: number;
+  limit?: string;
+}
+
+/** `=== name` starts an app, and `--- path` a file. The files `args`, `install` and `requests` describe the run. */
+export function appsIn(file: string): App[] {
+  const text = readFileSync(new URL(`testdata/${file}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+  const sections = (within: string, mark: RegExp): [string, string][] =>
+    within.split(mark).slice(1).map((one) => [one.slice(0, one.indexOf('\n')), one.slice(one.indexOf('\n') + 1)]);
+  const linesOf = (lines = ''): string[] => lines.split('\n').filter(Boolean);
+  return sections(text, /^=== /m).map(([name, body]) => {
+    const { args = 'index.js', install, requests, ...files } = Object.fromEntries(sections(body, /^--- /m));
+    return { name, args: linesOf(args), files, installed: linesOf(install), requests: linesOf(requests).map(requestOf) };
+  });
+}
+
+/** Such as `POST /items | content-type: text/plain | > the body`. */
+function requestOf(line: string): Request {
+  const [start = '', ...fields] = line.split(' | ');
+  const [method = '', path = ''] = start.split(' ');
+  const body = fields.find((field) => field.startsWith('> '))?.slice(2) ?? '';
+  const given = fields.filter((field) => !field.startsWith('> ')).map((field) => field.split(': '));
+  const length = method === 'GET' || method === 'HEAD' ? {} : { 'content-length': String(utf8(body).length) };
+  return { method, path, body, headers: { host: 'app.test', connection: 'keep-alive', ...length, ...Object.fromEntries(given) } };
+}
+
+const folderOf = (name: string): string => fileURLToPath(new URL(`../../../../../node_modules/${name}`, import.meta.url));
+export const manifestOf = (folder: string): { name: string; version: string } =>
+  JSON.parse(readFileSync(join(folderOf(folder), 'package.json'), 'utf8'));
+
+const machine = new Machine({ layer: LAYER, conversions: CONVERSIONS, packageSource });
+
+/** A process under the layer. Its calls to its own port are answered, and all others are refused. */
+export class ModelProcess {
+  readonly result: Result = { responses: [], stdout: '', stderr: '' };
+  /** Of the last input. */
+  steps = 0;
+  private memory: NodeMemory | undefined;
+  private last: NodeOutput | undefined;
+  private readonly system;
+  private readonly port: number;
+  private readonly inputs: NodeInput[] = [];
+
+  constructor({ args, files, installed }: Pick<App, 'args' | 'files' | 'installed'>, cwd = '/app', port = 3000) {
+    const manifests = installed.map(manifestOf).map((one) => [`node_modules/${one.name}/package.json`, JSON.stringify(one)]);
+    const all = [...Object.entries(files), ...manifests].map(([path, text]) => [`${cwd}/${path}`, text]);
+    const system = newSystem({ ...Object.fromEntries(all), [`${cwd}/.keep`]: '' });
+    const stat = system.stat;
+    system.stat = (path) => {
+      const found = stat(path);
+      return found && { ...found, size: utf8(system.readFile(path) ?? '').length };
+    };
+    this.system = system;
+    this.port = port;
+    const env = { PORT: String(port) };
+    this.send({ is: 'start', args, env, cwd, hostname: hostname(), address: '10.0.0.2', pid: 7, version: process.version });
+  }
+
+  request(request: Request): NodeResponse | undefined {
+    const before = this.result.responses.length;
+    this.send({ is: 'request', id: OUTSIDE, port: this.port, client: '127.0.0.1:40000', ...request });
+    this.waitUntil(() => this.result.responses.length > before);
+    this.result.responses.length = before + 1;
+    return this.result.responses[before];
+  }
+
+  terminate(): void {
+    if (this.last?.handles.includes('SIGTERM')) this.send({ is: 'signal', name: 'SIGTERM' });
+    else this.result.exitCode ??= KILLED;
+  }
+
+  waitUntil(isDone: () => boolean): void {
+    while (!isDone() && this.result.exitCode === undefined && this.last?.nextTimerAt !== undefined) {
+      this.system.time = this.last.nextTimerAt;
+      this.send({ is: 'timer' });
+    }
+  }
+
+  private send(first: NodeInput): void {
+    const { result, inputs, port } = this;
+    for (let input: NodeInput | undefined = first; input && result.exitCode === undefined; input = inputs.shift()) {
+      const { memory, output, steps } = machine.advance(this.memory, input, this.system);
+      this.memory = memory;
+      this.last = output;
+      this.steps = steps;
+      result.exitCode = output.exitCode;
+      result.limit = output.limit;
+      for (const { text, isError } of output.printed) result[isError ? 'stderr' : 'stdout'] += text;
+      for (const { id, response } of output.answered) {
+        if (id === OUTSIDE) result.responses.push(response);
+        else inputs.push({ is: 'reply', id, reply: response ?? { error: 'ECONNRESET' } });
+      }
+      for (const { url, ...call } of output.calls) {
+        const { port: to, pathname, search } = new URL(url);
+        const isOpen = output.listening.some((one) => one.port === Number(to));
+        if (isOpen) inputs.push({ is: 'request', port, client: '127.0.0.1:40000', path: pathname + search, ...call });
+        else inputs.push({ is: 'reply', id: call.id, reply: { error: 'ECONNREFUSED' } });
+      }
+    }
+  }
+}
+
+const OUTSIDE = 100;
+const KILLED = 143;
+
+function runModel(app: App, cwd: string, port: number): Result {
+  const model = new ModelProcess(app, cwd, port);
+  if (app.requests.length > 0) {
+    model.waitUntil(() => model.result.stdout.includes('ready'));
+    for (const one of app.requests) model.request(one);
+    model.terminate();
+  }
+  model.waitUntil(() => false);
+  return model.result;
+}
+
+async function runReal(app: App, cwd: string, port: number): Promise<Result> {
+  const placeOf = (path: string): string => {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    return join(cwd, path);
+  };
+  for (const [path, text] of Object.entries({ ...app.files, '.keep': '' })) writeFileSync(placeOf(path), utf8(text));
+  for (const folder of app.installed) symlinkSync(folderOf(folder), placeOf(`node_modules/${manifestOf(folder).name}`));
+  const result: Result = { responses: [], stdout: '', stderr: '' };
+  const child = spawn(process.execPath, app.args, { cwd, env: { PORT: String(port) }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const closed = once(child, 'close');
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', (text) => {
+      result[name] += text;
+    });
+  if (app.requests.length > 0) {
+    while (!result.stdout.includes('ready') && child.exitCode === null) await Promise.race([once(child.stdout, 'data'), closed]);
+    for (const one of app.requests) result.responses.push(await ask(one, port));
+    // What an app logs after it has answered is written before it closes another connection.
+    await once(connect(port, '127.0.0.1').end().resume(), 'close').catch(() => undefined);
+    child.kill();
+  }
+  result.exitCode = (await closed)[0] ?? KILLED;
+  return result;
+}
+
+function ask({ body, ...options }: Request, port: number): Promise<NodeResponse | undefined> {
+  return new Promise((resolve) => {
+    const sent = request({ ...options, host: '127.0.0.1', port, agent: false }, async (response) => {
+      const { statusCode: status = 0, rawHeaders: raw } = response;
+      const names = raw.filter((name, index) => index % 2 === 0 && name !== 'Date');
+      const headers = Object.fromEntries(names.map((name) => [name, [response.headers[name.toLowerCase()]].flat().join(', ')]));
+      resolve({ status, headers, body: fromUtf8(Buffer.concat(await response.toArray())) });
+      sent.destroy();
+    });
+    sent.on('error', () => resolve(undefined)).end(Buffer.from(body));
+  });
+}
+
+/** Both run in a directory of the same name, and with the same port. */
+export async function runBoth(app: App): Promise<{ model: Result; real: Result }> {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const { port } = probe.address() as AddressInfo;
+  await once(probe.close(), 'close');
+  const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-node-')));
+  try {
+    return { real: await runReal(app, cwd, port), model: runModel(app, cwd, port) };
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
