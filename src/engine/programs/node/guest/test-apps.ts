@@ -1,20 +1,16 @@
-/** For tests: runs a small app under the layer, and under the real Node.js that runs the tests. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { request } from 'node:http';
-import { type AddressInfo, connect, createServer } from 'node:net';
-import { hostname, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+/** For tests: runs a small app under the layer. */
+import { readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fromUtf8, utf8 } from '../../../../model/text/utf8.ts';
+import { utf8 } from '../../../../model/text/utf8.ts';
 import { Machine } from '../machine/machine.ts';
 import type { NodeMemory } from '../machine/memory.ts';
 import { newSystem } from '../machine/test-machine.ts';
 import type { NodeInput, NodeOutput, NodeRequest, NodeResponse } from '../protocol.ts';
 import { CONVERSIONS, LAYER, packageSource } from './index.ts';
 
-type Request = Pick<NodeRequest, 'method' | 'path' | 'headers' | 'body'>;
+export type Request = Pick<NodeRequest, 'method' | 'path' | 'headers' | 'body'>;
 
 export interface App {
   readonly name: string;
@@ -56,7 +52,7 @@ function requestOf(line: string): Request {
   return { method, path, body, headers: { host: 'app.test', connection: 'keep-alive', ...length, ...Object.fromEntries(given) } };
 }
 
-const folderOf = (name: string): string => fileURLToPath(new URL(`../../../../../node_modules/${name}`, import.meta.url));
+export const folderOf = (name: string): string => fileURLToPath(new URL(`../../../../../node_modules/${name}`, import.meta.url));
 export const manifestOf = (folder: string): { name: string; version: string } =>
   JSON.parse(readFileSync(join(folderOf(folder), 'package.json'), 'utf8'));
 
@@ -133,67 +129,5 @@ export class ModelProcess {
 }
 
 const OUTSIDE = 100;
-const KILLED = 143;
+export const KILLED = 143;
 
-function runModel(app: App, cwd: string, port: number): Result {
-  const model = new ModelProcess(app, cwd, port);
-  if (app.requests.length > 0) {
-    model.waitUntil(() => model.result.stdout.includes('ready'));
-    for (const one of app.requests) model.request(one);
-    model.terminate();
-  }
-  model.waitUntil(() => false);
-  return model.result;
-}
-
-async function runReal(app: App, cwd: string, port: number): Promise<Result> {
-  const placeOf = (path: string): string => {
-    mkdirSync(dirname(join(cwd, path)), { recursive: true });
-    return join(cwd, path);
-  };
-  for (const [path, text] of Object.entries({ ...app.files, '.keep': '' })) writeFileSync(placeOf(path), utf8(text));
-  for (const folder of app.installed) symlinkSync(folderOf(folder), placeOf(`node_modules/${manifestOf(folder).name}`));
-  const result: Result = { responses: [], stdout: '', stderr: '' };
-  const child = spawn(process.execPath, app.args, { cwd, env: { PORT: String(port) }, stdio: ['ignore', 'pipe', 'pipe'] });
-  const closed = once(child, 'close');
-  for (const name of ['stdout', 'stderr'] as const)
-    child[name].setEncoding('utf8').on('data', (text) => {
-      result[name] += text;
-    });
-  if (app.requests.length > 0) {
-    while (!result.stdout.includes('ready') && child.exitCode === null) await Promise.race([once(child.stdout, 'data'), closed]);
-    for (const one of app.requests) result.responses.push(await ask(one, port));
-    // What an app logs after it has answered is written before it closes another connection.
-    await once(connect(port, '127.0.0.1').end().resume(), 'close').catch(() => undefined);
-    child.kill();
-  }
-  result.exitCode = (await closed)[0] ?? KILLED;
-  return result;
-}
-
-function ask({ body, ...options }: Request, port: number): Promise<NodeResponse | undefined> {
-  return new Promise((resolve) => {
-    const sent = request({ ...options, host: '127.0.0.1', port, agent: false }, async (response) => {
-      const { statusCode: status = 0, rawHeaders: raw } = response;
-      const names = raw.filter((name, index) => index % 2 === 0 && name !== 'Date');
-      const headers = Object.fromEntries(names.map((name) => [name, [response.headers[name.toLowerCase()]].flat().join(', ')]));
-      resolve({ status, headers, body: fromUtf8(Buffer.concat(await response.toArray())) });
-      sent.destroy();
-    });
-    sent.on('error', () => resolve(undefined)).end(Buffer.from(body));
-  });
-}
-
-/** Both run in a directory of the same name, and with the same port. */
-export async function runBoth(app: App): Promise<{ model: Result; real: Result }> {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const { port } = probe.address() as AddressInfo;
-  await once(probe.close(), 'close');
-  const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-node-')));
-  try {
-    return { real: await runReal(app, cwd, port), model: runModel(app, cwd, port) };
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
-}

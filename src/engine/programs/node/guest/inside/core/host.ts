@@ -29,6 +29,9 @@ export const system: NodeSystem = {
   isPortTaken: (port) => Boolean(ask('isPortTaken', port)),
 };
 
+/** The engine reuses an answer for other values of the fields of a request that the app has not read. */
+export const noteRead = (field: string): unknown => host('reads', field);
+
 /** How the process was started. Packages may be loaded before that, into memory that many processes share. */
 export const started: { -readonly [Key in keyof NodeStart]: NodeStart[Key] } & { at: number } = {
   is: 'start',

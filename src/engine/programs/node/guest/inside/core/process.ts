@@ -91,8 +91,9 @@ export const nodeProcess = Object.assign(new EventEmitter(), {
 
 withLacking(nodeProcess, 'process.', 'binding cpuUsage getegid geteuid getgid getuid resourceUsage setgid setuid');
 Object.defineProperty(nodeProcess, Symbol.toStringTag, { value: 'process' });
-// The ports of Node's modules look for it while they load.
+// The ports of Node's modules look for these while they load.
 Reflect.set(globalThis, 'process', nodeProcess);
+Reflect.set(globalThis, 'Atomics', withLacking({}, 'Atomics.', 'add load notify store sub wait'));
 
 export function deliverSignal(name: string): void {
   nodeProcess.emit(name, name, SIGNALS[name]);

@@ -73,7 +73,7 @@ export class ClientRequest extends OutgoingMessage {
     const origin = URL.parse(`${protocol}//${this.host}:${port}`);
     this.#url = `${origin?.origin}${this.path}`;
     this.socket = new Socket(
-      () => [this.host, port],
+      { address: () => this.host, port: () => port },
       (error) => this.#onClose(error),
     );
     this.setHeaders(Object.entries(options.headers ?? {}));

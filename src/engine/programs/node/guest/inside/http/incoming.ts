@@ -4,6 +4,11 @@ import { timers } from '../core/timers.ts';
 import { bytesOf } from '../modules/buffer.ts';
 import { Readable } from '../modules/stream.ts';
 
+export interface Peer {
+  address(): string;
+  port(): number;
+}
+
 /** The model carries whole requests, so a connection only says who is at its ends. */
 export class Socket extends EventEmitter {
   readable = true;
@@ -11,22 +16,22 @@ export class Socket extends EventEmitter {
   destroyed = false;
   localAddress: string | undefined = undefined;
   localPort: number | undefined = undefined;
-  readonly #peer: () => readonly [address: string, port: number];
+  readonly #peer: Peer;
   readonly #onDestroy: (error?: Error) => void;
   #timer: unknown;
 
-  constructor(peer: () => readonly [string, number], onDestroy: (error?: Error) => void) {
+  constructor(peer: Peer, onDestroy: (error?: Error) => void) {
     super();
     this.#peer = peer;
     this.#onDestroy = onDestroy;
   }
 
   get remoteAddress(): string {
-    return this.#peer()[0];
+    return this.#peer.address();
   }
 
   get remotePort(): number {
-    return this.#peer()[1];
+    return this.#peer.port();
   }
 
   get remoteFamily(): string {

@@ -2,11 +2,11 @@
 import EventEmitter from 'node:events';
 import type { NodeRequest, NodeResponse } from '../../../protocol.ts';
 import { codedError, described, errnoOf, meaningOf } from '../core/errors.ts';
-import { started, system } from '../core/host.ts';
+import { noteRead, started, system } from '../core/host.ts';
 import { nextTick } from '../core/loop.ts';
 import { answered, hasEnded, lacks } from '../core/output.ts';
 import { Queue } from '../core/queue.ts';
-import { IncomingMessage, Socket } from './incoming.ts';
+import { IncomingMessage, type Peer, Socket } from './incoming.ts';
 import { ServerResponse } from './response.ts';
 
 interface Binding {
@@ -156,10 +156,7 @@ export function receive(request: NodeRequest): void {
   const { server } = binding;
   // A socket that listens on IPv6 sees an IPv4 address in this form.
   const prefix = binding.address === '::' ? '::ffff:' : '';
-  const peer = (): [string, number] => {
-    const [address, from] = request.client.split(':');
-    return [prefix + address, Number(from)];
-  };
+  const peer = peerOf(request.client, prefix);
   const socket = new Socket(peer, () => {
     if (!res.finished && !hasEnded()) answered.add({ id });
     connections.remove((one) => one.socket === socket);
@@ -168,7 +165,7 @@ export function receive(request: NodeRequest): void {
   });
   socket.localAddress = prefix + (isLoopback(binding.address) ? binding.address : started.address);
   socket.localPort = port;
-  const req = new IncomingMessage(socket, { ...request.headers }, request.body);
+  const req = new IncomingMessage(socket, new Proxy(request.headers, NOTING_READS), request.body);
   req.method = request.method;
   req.url = request.path;
   const res: ServerResponse = new ServerResponse(req, (response: NodeResponse) => {
@@ -191,3 +188,21 @@ function closeMessages(req: IncomingMessage, res: ServerResponse): void {
   // Reading the request to its end takes time, and nobody else would notice.
   if (req.listenerCount('close') + req.listenerCount('end') > 0) req.resume();
 }
+
+function peerOf(client: string, prefix: string): Peer {
+  const read = (field: string, index: number): string => {
+    noteRead(field);
+    return client.split(':')[index] ?? '';
+  };
+  return { address: () => prefix + read('address', 0), port: () => Number(read('client', 1)) };
+}
+
+function noted<Headers extends object>(headers: Headers, name: string | symbol): Headers {
+  if (typeof name === 'string' && Object.hasOwn(headers, name)) noteRead(`header ${name}`);
+  return headers;
+}
+
+const NOTING_READS: ProxyHandler<Record<string, string>> = {
+  get: (headers, name) => Reflect.get(noted(headers, name), name),
+  getOwnPropertyDescriptor: (headers, name) => Reflect.getOwnPropertyDescriptor(noted(headers, name), name),
+};

@@ -9,4 +9,4 @@ export type Readable = ported.Readable;
 export type Writable = ported.Writable;
 
 /** The port exports Readable where Node exports its parent. */
-export const stream: typeof ported = Object.assign(Stream, { ...ported, promises: ported.promises });
+export const stream: typeof ported = Stream;
