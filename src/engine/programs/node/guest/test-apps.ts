@@ -34,11 +34,20 @@ export interface Result {
 export function appsIn(file: string): App[] {
   const text = readFileSync(new URL(`testdata/${file}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
   const sections = (within: string, mark: RegExp): [string, string][] =>
-    within.split(mark).slice(1).map((one) => [one.slice(0, one.indexOf('\n')), one.slice(one.indexOf('\n') + 1)]);
+    within
+      .split(mark)
+      .slice(1)
+      .map((one) => [one.slice(0, one.indexOf('\n')), one.slice(one.indexOf('\n') + 1)]);
   const linesOf = (lines = ''): string[] => lines.split('\n').filter(Boolean);
   return sections(text, /^=== /m).map(([name, body]) => {
     const { args = 'index.js', install, requests, ...files } = Object.fromEntries(sections(body, /^--- /m));
-    return { name, args: linesOf(args), files, installed: linesOf(install), requests: linesOf(requests).map(requestOf) };
+    return {
+      name,
+      args: linesOf(args),
+      files,
+      installed: linesOf(install),
+      requests: linesOf(requests).map(requestOf),
+    };
   });
 }
 
@@ -49,10 +58,16 @@ function requestOf(line: string): Request {
   const body = fields.find((field) => field.startsWith('> '))?.slice(2) ?? '';
   const given = fields.filter((field) => !field.startsWith('> ')).map((field) => field.split(': '));
   const length = method === 'GET' || method === 'HEAD' ? {} : { 'content-length': String(utf8(body).length) };
-  return { method, path, body, headers: { host: 'app.test', connection: 'keep-alive', ...length, ...Object.fromEntries(given) } };
+  return {
+    method,
+    path,
+    body,
+    headers: { host: 'app.test', connection: 'keep-alive', ...length, ...Object.fromEntries(given) },
+  };
 }
 
-export const folderOf = (name: string): string => fileURLToPath(new URL(`../../../../../node_modules/${name}`, import.meta.url));
+export const folderOf = (name: string): string =>
+  fileURLToPath(new URL(`../../../../../node_modules/${name}`, import.meta.url));
 export const manifestOf = (folder: string): { name: string; version: string } =>
   JSON.parse(readFileSync(join(folderOf(folder), 'package.json'), 'utf8'));
 
@@ -70,7 +85,9 @@ export class ModelProcess {
   private readonly inputs: NodeInput[] = [];
 
   constructor({ args, files, installed }: Pick<App, 'args' | 'files' | 'installed'>, cwd = '/app', port = 3000) {
-    const manifests = installed.map(manifestOf).map((one) => [`node_modules/${one.name}/package.json`, JSON.stringify(one)]);
+    const manifests = installed
+      .map(manifestOf)
+      .map((one) => [`node_modules/${one.name}/package.json`, JSON.stringify(one)]);
     const all = [...Object.entries(files), ...manifests].map(([path, text]) => [`${cwd}/${path}`, text]);
     const system = newSystem({ ...Object.fromEntries(all), [`${cwd}/.keep`]: '' });
     const stat = system.stat;
@@ -81,7 +98,16 @@ export class ModelProcess {
     this.system = system;
     this.port = port;
     const env = { PORT: String(port) };
-    this.send({ is: 'start', args, env, cwd, hostname: hostname(), address: '10.0.0.2', pid: 7, version: process.version });
+    this.send({
+      is: 'start',
+      args,
+      env,
+      cwd,
+      hostname: hostname(),
+      address: '10.0.0.2',
+      pid: 7,
+      version: process.version,
+    });
   }
 
   request(request: Request): NodeResponse | undefined {
@@ -130,4 +156,3 @@ export class ModelProcess {
 
 const OUTSIDE = 100;
 export const KILLED = 143;
-

@@ -29,14 +29,19 @@ async function runReal(app: App, cwd: string, port: number): Promise<Result> {
   for (const [path, text] of Object.entries({ ...app.files, '.keep': '' })) writeFileSync(placeOf(path), utf8(text));
   for (const folder of app.installed) symlinkSync(folderOf(folder), placeOf(`node_modules/${manifestOf(folder).name}`));
   const result: Result = { responses: [], stdout: '', stderr: '' };
-  const child = spawn(process.execPath, app.args, { cwd, env: { PORT: String(port) }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, app.args, {
+    cwd,
+    env: { PORT: String(port) },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const closed = once(child, 'close');
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text) => {
       result[name] += text;
     });
   if (app.requests.length > 0) {
-    while (!result.stdout.includes('ready') && child.exitCode === null) await Promise.race([once(child.stdout, 'data'), closed]);
+    while (!result.stdout.includes('ready') && child.exitCode === null)
+      await Promise.race([once(child.stdout, 'data'), closed]);
     for (const one of app.requests) result.responses.push(await ask(one, port));
     // What an app logs after it has answered is written before it closes another connection.
     await once(connect(port, '127.0.0.1').end().resume(), 'close').catch(() => undefined);
@@ -51,7 +56,9 @@ function ask({ body, ...options }: Request, port: number): Promise<NodeResponse 
     const sent = request({ ...options, host: '127.0.0.1', port, agent: false }, async (response) => {
       const { statusCode: status = 0, rawHeaders: raw } = response;
       const names = raw.filter((name, index) => index % 2 === 0 && name !== 'Date');
-      const headers = Object.fromEntries(names.map((name) => [name, [response.headers[name.toLowerCase()]].flat().join(', ')]));
+      const headers = Object.fromEntries(
+        names.map((name) => [name, [response.headers[name.toLowerCase()]].flat().join(', ')]),
+      );
       resolve({ status, headers, body: fromUtf8(Buffer.concat(await response.toArray())) });
       sent.destroy();
     });
@@ -76,7 +83,9 @@ export async function runBoth(app: App): Promise<{ model: object; real: object }
 /** Leaves out the calls in a stack, and the validators of a file, which depend on when it was written. */
 function comparable({ responses, stdout, stderr, exitCode, limit }: Result): object {
   const withoutStacks = (text: string): string =>
-    text.replace(/\n +(at .*?|\.\.\. \d+ lines matching.*)( \{)?$/gm, '$2').replace(/<br> &nbsp; &nbsp;at .*(?=<\/pre>)/, '');
+    text
+      .replace(/\n +(at .*?|\.\.\. \d+ lines matching.*)( \{)?$/gm, '$2')
+      .replace(/<br> &nbsp; &nbsp;at .*(?=<\/pre>)/, '');
   return {
     responses: responses.map((response) => {
       if (response === undefined) return 'closed';
@@ -93,4 +102,3 @@ function comparable({ responses, stdout, stderr, exitCode, limit }: Result): obj
     limit,
   };
 }
-

@@ -93,4 +93,7 @@ function collect(): string {
   return JSON.stringify(output);
 }
 
-Object.defineProperty(globalThis, '__node', { value: { take, runNext, collect, preload, trackRejection, uncaught }, configurable: true });
+Object.defineProperty(globalThis, '__node', {
+  value: { take, runNext, collect, preload, trackRejection, uncaught },
+  configurable: true,
+});

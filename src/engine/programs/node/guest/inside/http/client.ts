@@ -72,10 +72,7 @@ export class ClientRequest extends OutgoingMessage {
     const port = Number(options.port) || (protocol === 'https:' ? 443 : 80);
     const origin = URL.parse(`${protocol}//${this.host}:${port}`);
     this.#url = `${origin?.origin}${this.path}`;
-    this.socket = new Socket(
-      { address: () => this.host, port: () => port },
-      (error) => this.#onClose(error),
-    );
+    this.socket = new Socket({ address: () => this.host, port: () => port }, (error) => this.#onClose(error));
     this.setHeaders(Object.entries(options.headers ?? {}));
     if (!this.hasHeader('host')) this.setHeader('Host', origin?.host ?? this.host);
     if (options.auth && !this.hasHeader('authorization'))

@@ -124,11 +124,11 @@ for (const [name, work] of Object.entries(files) as [string, (...args: unknown[]
   if (name === 'exists') continue;
   promises[name] = (...args: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) =>
-        later(
-          () => work(...args),
-          (error, result) => (error ? reject(error) : resolve(result)),
-        ),
-      );
+      later(
+        () => work(...args),
+        (error, result) => (error ? reject(error) : resolve(result)),
+      ),
+    );
 }
 
 withLacking(fs, 'fs.', `${`${LACKING} ${BY_DESCRIPTOR}`.replace(/\w+/g, '$& $&Sync')} watch watchFile unwatchFile`);

@@ -26,15 +26,15 @@ function sleep(
   { signal, ref = true }: { signal?: AbortSignal; ref?: boolean } = {},
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
-      const timer = timers.setTimeout(resolve, ms, value);
-      const abort = (): void => {
-        timer.close();
-        reject(abortError(signal?.reason));
-      };
-      if (!ref) timer.unref();
-      if (signal?.aborted) abort();
-      signal?.addEventListener('abort', abort);
-    });
+    const timer = timers.setTimeout(resolve, ms, value);
+    const abort = (): void => {
+      timer.close();
+      reject(abortError(signal?.reason));
+    };
+    if (!ref) timer.unref();
+    if (signal?.aborted) abort();
+    signal?.addEventListener('abort', abort);
+  });
 }
 
 const timerPromises = {

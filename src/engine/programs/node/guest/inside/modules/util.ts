@@ -10,8 +10,8 @@ export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
 function promisify(work: Callback & { [PROMISIFIED]?: Callback }): Callback {
   function promised(this: unknown, ...args: unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) =>
-        work.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
-      );
+      work.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
+    );
   }
   return work[PROMISIFIED] ?? promised;
 }
