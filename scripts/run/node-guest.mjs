@@ -134,14 +134,17 @@ async function bundle(name) {
 const withCaughtErrors = (code) => code.replace(/\}catch\(([\w$]+)\)\{/g, '$&__orrery.caught($1);');
 
 function replacements(name) {
+  const locked = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')).packages;
   return {
     name: 'node-guest-replacements',
     enforce: 'pre',
-    resolveId(id) {
+    async resolveId(id, importer, options) {
       if (id === 'guest:entry' || Object.hasOwn(STAND_INS, id)) return `\0${id}.cjs`;
       const bare = id.replace(/^node:|\/$/g, '');
       if (name === 'layer') return Object.hasOwn(PORTS, bare) ? join(ROOT, 'node_modules', PORTS[bare]) : null;
-      return builtinModules.includes(bare) ? { id: bare, external: true } : null;
+      if (builtinModules.includes(bare)) return { id: bare, external: true };
+      const found = await this.resolve(id, importer, options);
+      return found && { ...found, id: inFirstCopy(found.id, locked) };
     },
     async load(id) {
       if (/mime-db[\\/]index\.js$/.test(id)) return mediaTypes(id.replace(/index\.js$/, 'db.json'));
@@ -155,6 +158,15 @@ function replacements(name) {
       return files.map(([key, path]) => `exports['${key}'] = () => require(${JSON.stringify(path)});`).join('\n');
     },
   };
+}
+
+/** npm may install one version of a package in several folders, and a script should hold it only once. */
+function inFirstCopy(file, locked) {
+  const [, folder, rest] =
+    /(node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+)(.*)/.exec(file.slice(ROOT.length)) ?? [];
+  const integrity = locked[folder]?.integrity;
+  const first = integrity && Object.keys(locked).find((one) => locked[one].integrity === integrity);
+  return first ? file.slice(0, ROOT.length) + first + rest : file;
 }
 
 /** Half of the table has neither a file extension nor a charset, which is all that these packages look up. */

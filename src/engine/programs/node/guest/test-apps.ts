@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { utf8 } from '../../../../model/text/utf8.ts';
 import { Machine } from '../machine/machine.ts';
 import type { NodeMemory } from '../machine/memory.ts';
-import { newSystem } from '../machine/test-machine.ts';
+import { newSystem, type TestSystem } from '../machine/test-machine.ts';
 import type { NodeInput, NodeOutput, NodeRequest, NodeResponse } from '../protocol.ts';
 import { CONVERSIONS, LAYER, packageSource } from './index.ts';
 
@@ -73,6 +73,25 @@ export const manifestOf = (folder: string): { name: string; version: string } =>
 
 const machine = new Machine({ layer: LAYER, conversions: CONVERSIONS, packageSource });
 
+/** A directory that the app makes is kept as a file without a name. */
+function systemWith(given: Record<string, string>): TestSystem {
+  const system = newSystem(given);
+  const { files, stat, list } = system;
+  return Object.assign(system, {
+    stat(path: string) {
+      const found = stat(path);
+      return found && { ...found, size: utf8(files[path] ?? '').length };
+    },
+    list: (path: string) => list(path)?.filter(Boolean),
+    makeDirectory: (path: string) => system.writeFile(`${path}/`, '', false),
+    remove(path: string) {
+      delete files[path];
+      delete files[`${path}/`];
+      return undefined;
+    },
+  });
+}
+
 /** A process under the layer. Its calls to its own port are answered, and all others are refused. */
 export class ModelProcess {
   readonly result: Result = { responses: [], stdout: '', stderr: '' };
@@ -80,7 +99,7 @@ export class ModelProcess {
   steps = 0;
   private memory: NodeMemory | undefined;
   private last: NodeOutput | undefined;
-  private readonly system;
+  private readonly system: TestSystem;
   private readonly port: number;
   private readonly inputs: NodeInput[] = [];
 
@@ -89,13 +108,7 @@ export class ModelProcess {
       .map(manifestOf)
       .map((one) => [`node_modules/${one.name}/package.json`, JSON.stringify(one)]);
     const all = [...Object.entries(files), ...manifests].map(([path, text]) => [`${cwd}/${path}`, text]);
-    const system = newSystem({ ...Object.fromEntries(all), [`${cwd}/.keep`]: '' });
-    const stat = system.stat;
-    system.stat = (path) => {
-      const found = stat(path);
-      return found && { ...found, size: utf8(system.readFile(path) ?? '').length };
-    };
-    this.system = system;
+    this.system = systemWith({ ...Object.fromEntries(all), [`${cwd}/.keep`]: '' });
     this.port = port;
     const env = { PORT: String(port) };
     this.send({
@@ -114,7 +127,7 @@ export class ModelProcess {
     const before = this.result.responses.length;
     this.send({ is: 'request', id: OUTSIDE, port: this.port, client: '127.0.0.1:40000', ...request });
     this.waitUntil(() => this.result.responses.length > before);
-    this.result.responses.length = before + 1;
+    if (this.result.responses.length === before) this.result.responses.push(undefined);
     return this.result.responses[before];
   }
 

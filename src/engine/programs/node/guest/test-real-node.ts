@@ -97,7 +97,7 @@ function comparable({ responses, stdout, stderr, exitCode, limit }: Result): obj
     }),
     stdout: withoutStacks(stdout),
     // Above a crash Node shows a line of its own source if that has thrown the error.
-    stderr: withoutStacks(stderr.replace(/^.*:\d+\r?\n.*\n[ \t]*\^+\n\n?/m, '')).replace(/^\n+/gm, ''),
+    stderr: withoutStacks(stderr.replace(/^.*:\d+\r?\n.*\n[ \t]*\^*\n\n?/m, '')).replace(/^\n+/gm, ''),
     exitCode,
     limit,
   };

@@ -1,7 +1,7 @@
 /** What Node does with an error that nothing has caught. Source: src/node_errors.cc, lib/internal/process/promises.js. */
 import { inspect } from '../modules/inspect.ts';
 import { codedError, reword } from './errors.ts';
-import { started, system } from './host.ts';
+import { isAtLeast, started, system } from './host.ts';
 import { end, hasEnded, print } from './output.ts';
 import { exit, nodeProcess } from './process.ts';
 
@@ -27,6 +27,10 @@ export function uncaught(thrown: unknown, origin = 'uncaughtException'): void {
 
 export function unhandled(reason: unknown, promise: Promise<unknown>): void {
   if (nodeProcess.emit('unhandledRejection', reword(reason), promise)) return;
+  if (!isAtLeast(15)) {
+    nodeProcess.emitWarning(inspect(reason), 'UnhandledPromiseRejectionWarning');
+    return;
+  }
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a ' +
     `promise which was not handled with .catch(). The promise rejected with the reason "${String(reason)}".`;

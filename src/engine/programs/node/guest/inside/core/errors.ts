@@ -2,6 +2,7 @@
 import { type Frame, framesIn } from './scripts.ts';
 
 const NativeError = Error;
+const CALLEE = /(\bnew )?([\w$]+(?:\([^()]*\))?(?:\??\.[\w$]+(?:\([^()]*\))?)*)$/;
 const IS_RAW_STACK = /^( {4}at |$)/;
 
 /** From QuickJS's quickjs.c to V8's src/common/message-template.h. */
@@ -17,35 +18,51 @@ const MESSAGES: readonly (readonly [RegExp, string])[] = [
 
 /** Changes an error that the interpreter itself has thrown. Any other value stays as it is. */
 export function reword<Value>(error: Value): Value {
-  if (!(error instanceof NativeError) || typeof error.stack !== 'string' || !IS_RAW_STACK.test(error.stack))
-    return error;
-  const frames = framesIn(error.stack);
-  const known = MESSAGES.find(([pattern]) => pattern.test(error.message));
-  if (known) error.message = error.message.replace(...known);
-  if (/^not a (function|constructor)$/.test(error.message))
-    error.message = `${calleeAt(frames[0])} is ${error.message}`;
-  setStack(error, frames);
+  if (!(error instanceof NativeError)) return error;
+  const stack: unknown = Object.getOwnPropertyDescriptor(error, 'stack')?.value;
+  if (typeof stack !== 'string' || !IS_RAW_STACK.test(stack)) return error;
+  error.message = messageFor(error.message, framesIn(stack)[0]);
+  setStack(error, () => framesIn(stack));
   return error;
 }
 
-/** QuickJS points at the bracket after what was called. */
-function calleeAt(frame: Frame | undefined): string {
-  const line = frame?.script.code?.().split('\n')[frame.line - 1] ?? '';
-  const callee = /[\w$]+(\([^()]*\))?(\??\.[\w$]+(\([^()]*\))?)*$/.exec(line.slice(0, (frame?.column ?? 1) - 1))?.[0];
-  return callee?.replace(/\([^()]*\)/g, '(...)') ?? '(intermediate value)';
+/** V8 names the expression that has failed, which only the app's text can tell. */
+function messageFor(message: string, frame: Frame | undefined): string {
+  const line = (): string => frame?.script.code?.().split('\n')[frame.line - 1] ?? '';
+  if (/^not a (function|constructor)$/.test(message)) {
+    // QuickJS points at the bracket after what was called.
+    const [, isNew, callee] = CALLEE.exec(line().slice(0, (frame?.column ?? 1) - 1)) ?? [];
+    const name = callee?.replace(/\([^()]*\)/g, '(...)') ?? '(intermediate value)';
+    return `${name} is ${isNew ? 'not a constructor' : message}`;
+  }
+  if (/^(cannot read property 'Symbol.iterator'|value is not iterable)/.test(message))
+    return `${/ of ([\w$.]+)\)/.exec(line())?.[1] ?? '(intermediate value)'} is not iterable`;
+  if (message === 'cannot convert to object') {
+    const [, property, object] = /\{\s*([\w$]+)[^{}]*\}\s*=\s*([\w$.]+)/.exec(line()) ?? [];
+    if (object === undefined) return 'Cannot convert undefined or null to object';
+    return `Cannot destructure property '${property}' of '${object}' as it is undefined.`;
+  }
+  const known = MESSAGES.find(([pattern]) => pattern.test(message));
+  return known ? message.replace(...known) : message;
 }
 
 const placeOf = ({ script, line, column }: Frame): string => `${script.path}:${line}:${column}`;
 const lineOf = (frame: Frame): string =>
   frame.name === '<anonymous>' ? placeOf(frame) : `${frame.name} (${placeOf(frame)})`;
 
-function setStack(error: object, frames: readonly Frame[]): void {
-  const shown = frames.slice(0, Error.stackTraceLimit);
-  const lines = shown.length > 0 ? shown.map(lineOf) : ['node:internal'];
-  const value = Error.prepareStackTrace
-    ? Error.prepareStackTrace(error as Error, shown.map(callSiteOf))
-    : [NativeError.prototype.toString.call(error), ...lines].join('\n    at ');
-  Reflect.defineProperty(error, 'stack', { value, writable: true, configurable: true });
+/** As in Node, the text is made when it is first read, so it has the name that a subclass has set by then. */
+function setStack(error: object, frames: () => readonly Frame[]): void {
+  const set = (value: unknown): unknown => {
+    Reflect.defineProperty(error, 'stack', { value, writable: true, configurable: true });
+    return value;
+  };
+  const get = (): unknown => {
+    const shown = frames().slice(0, Error.stackTraceLimit);
+    if (Error.prepareStackTrace) return set(Error.prepareStackTrace(error as Error, shown.map(callSiteOf)));
+    const lines = shown.length > 0 ? shown.map(lineOf) : ['node:internal'];
+    return set([NativeError.prototype.toString.call(error), ...lines].join('\n    at '));
+  };
+  Reflect.defineProperty(error, 'stack', { get, set, configurable: true });
 }
 
 /** As much of V8's CallSite as packages such as depd read. */
@@ -66,7 +83,8 @@ const callSiteOf = (frame: Frame): NodeJS.CallSite =>
 function withV8Stack(Native: ErrorConstructor): ErrorConstructor {
   function Wrapped(...args: unknown[]): Error {
     const error: Error = Reflect.construct(Native, args, new.target ?? Native);
-    setStack(error, framesIn(error.stack ?? ''));
+    const { stack = '' } = error;
+    setStack(error, () => framesIn(stack));
     return error;
   }
   Object.defineProperty(Wrapped, 'name', { value: Native.name });
@@ -80,8 +98,11 @@ for (const name of ['Error', 'TypeError', 'RangeError', 'SyntaxError', 'Referenc
 
 Error.stackTraceLimit = 10;
 Error.captureStackTrace = (error, above): void => {
-  const frames = framesIn(new NativeError().stack ?? '');
-  setStack(error, frames.slice(frames.findIndex(({ name }) => name === above?.name) + 1));
+  const { stack = '' } = new NativeError();
+  setStack(error, () => {
+    const frames = framesIn(stack);
+    return frames.slice(frames.findIndex(({ name }) => name === above?.name) + 1);
+  });
 };
 
 /** One of the errors in Node's lib/internal/errors.js, whose stacks name their code. */

@@ -32,6 +32,15 @@ function hrtime([seconds = 0, nanoseconds = 0]: number[] = []): number[] {
 }
 hrtime.bigint = (): bigint => BigInt(Math.round(system.now() - started.at)) * 1_000_000n;
 
+/** A field of a file in /proc. */
+export function numberIn(path: string, field: string): number | undefined {
+  const digits = new RegExp(`^${field}:\\s*(\\d+)`, 'm').exec(system.readFile(path) ?? '')?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+const idOf = (field: string, name: string) => (): number =>
+  numberIn('/proc/self/status', field) ?? lacks(`process.${name}`);
+
 export const nodeProcess = Object.assign(new EventEmitter(), {
   title: 'node',
   version: started.version,
@@ -52,6 +61,10 @@ export const nodeProcess = Object.assign(new EventEmitter(), {
   hrtime,
   cwd: (): string => started.cwd,
   uptime: (): number => (system.now() - started.at) / 1e3,
+  getuid: idOf('Uid', 'getuid'),
+  geteuid: idOf('Uid', 'geteuid'),
+  getgid: idOf('Gid', 'getgid'),
+  getegid: idOf('Gid', 'getegid'),
   umask: (): number => 0o22,
   /** The interpreter's memory says nothing about V8's, so these are the figures of a small, idle server. */
   memoryUsage: Object.assign(
@@ -89,7 +102,7 @@ export const nodeProcess = Object.assign(new EventEmitter(), {
   },
 });
 
-withLacking(nodeProcess, 'process.', 'binding cpuUsage getegid geteuid getgid getuid resourceUsage setgid setuid');
+withLacking(nodeProcess, 'process.', 'binding cpuUsage resourceUsage setgid setuid');
 Object.defineProperty(nodeProcess, Symbol.toStringTag, { value: 'process' });
 // The ports of Node's modules look for these while they load.
 Reflect.set(globalThis, 'process', nodeProcess);

@@ -1,7 +1,7 @@
 /** Node's command line. Source: Node's src/node_options.cc and lib/internal/main/. */
 import { join, resolve } from 'node:path';
 import type { NodeStart } from '../../../protocol.ts';
-import { started, system } from '../core/host.ts';
+import { isAtLeast, started, system } from '../core/host.ts';
 import { end, lacks, print, stopIfEnded } from '../core/output.ts';
 import { nodeProcess } from '../core/process.ts';
 import { evaluate } from '../core/scripts.ts';
@@ -61,6 +61,8 @@ function loadEnvFile(path = '.env'): void {
 export function start(input: NodeStart): Promise<unknown> | undefined {
   Object.assign(started, input, { at: system.now() });
   Object.assign(nodeProcess.env, input.env);
+  if (!isAtLeast(18))
+    for (const name of ['fetch', 'Headers', 'Request', 'Response']) Reflect.deleteProperty(globalThis, name);
   const words = [...input.args];
   const options = [...takeOptions(input.env.NODE_OPTIONS?.split(' ').filter(Boolean) ?? []), ...takeOptions(words)];
   const valuesOf = (...names: string[]): string[] =>

@@ -65,7 +65,15 @@ class AsyncResource {
   }
 }
 
-const LACKING = `child_process constants dgram diagnostics_channel dns dns/promises domain http2 inspector punycode
+/** Express publishes to channels. Nothing can subscribe to them here, so it never has to. */
+const silentChannel = (): object =>
+  withLacking(
+    { hasSubscribers: false, publish: () => undefined },
+    'diagnostics_channel.',
+    'subscribe traceCallback tracePromise traceSync',
+  );
+
+const LACKING = `child_process constants dgram dns dns/promises domain http2 inspector punycode
   readline readline/promises repl stream/consumers stream/web sys tls trace_events v8 vm wasi worker_threads zlib`;
 
 export const BUILT_INS: Record<string, unknown> = {
@@ -77,6 +85,11 @@ export const BUILT_INS: Record<string, unknown> = {
   cluster: withLacking({ isPrimary: true, isMaster: true, isWorker: false }, 'cluster.', 'fork on setupPrimary'),
   console: nodeConsole,
   crypto,
+  diagnostics_channel: withLacking(
+    { channel: silentChannel, tracingChannel: silentChannel, hasSubscribers: () => false },
+    'diagnostics_channel.',
+    'subscribe unsubscribe',
+  ),
   events: withLacking(EventEmitter, 'events.', 'addAbortListener getEventListeners on setMaxListeners'),
   fs,
   'fs/promises': promises,

@@ -1,12 +1,30 @@
 import { started, system } from '../core/host.ts';
-import { withLacking } from '../core/output.ts';
-import { nodeProcess, SIGNALS } from '../core/process.ts';
+import { lacks, withLacking } from '../core/output.ts';
+import { nodeProcess, numberIn, SIGNALS } from '../core/process.ts';
 
 const GIB = 2 ** 30;
 
-/** A process is not told about its node's hardware, so these are the figures of a small machine. */
+/** Where /proc does not tell, these are the figures of a small machine. */
 const CORES = 2;
 const MEMORY_BYTES = 4 * GIB;
+
+function cores(): number {
+  const last = /^Cpus_allowed_list:\s*(?:0-)?(\d+)/m.exec(system.readFile('/proc/self/status') ?? '')?.[1];
+  return last === undefined ? CORES : Number(last) + 1;
+}
+
+function memory(field: string): number | undefined {
+  const kib = numberIn('/proc/meminfo', field);
+  return kib === undefined ? undefined : kib * 1024;
+}
+
+function userInfo(): object {
+  const uid = nodeProcess.getuid();
+  const users = (system.readFile('/etc/passwd') ?? '').split('\n').map((line) => line.split(':'));
+  const [username, , , gid, , homedir, shell] =
+    users.find((fields) => fields[2] === String(uid)) ?? lacks('os.userInfo');
+  return { uid, gid: Number(gid), username, homedir, shell };
+}
 
 function device(address: string, netmask: string, bits: number, internal: boolean): object[] {
   const bytes = address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'));
@@ -29,11 +47,12 @@ export const os = {
   tmpdir: () => nodeProcess.env.TMPDIR ?? '/tmp',
   uptime: nodeProcess.uptime,
   loadavg: () => [0, 0, 0],
-  totalmem: () => MEMORY_BYTES,
-  freemem: () => MEMORY_BYTES / 2,
-  availableParallelism: () => CORES,
+  totalmem: () => memory('MemTotal') ?? MEMORY_BYTES,
+  freemem: () => memory('MemAvailable') ?? MEMORY_BYTES / 2,
+  userInfo,
+  availableParallelism: cores,
   cpus: () =>
-    Array.from({ length: CORES }, () => ({
+    Array.from({ length: cores() }, () => ({
       model: 'unknown',
       speed: 0,
       times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
@@ -44,4 +63,4 @@ export const os = {
   }),
 };
 
-withLacking(os, 'os.', 'getPriority setPriority userInfo version');
+withLacking(os, 'os.', 'getPriority setPriority version');

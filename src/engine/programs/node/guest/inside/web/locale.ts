@@ -57,6 +57,12 @@ const NUMBER_OPTIONS = [
   'style=currency',
 ];
 
+/** Intl rounds the digits that are printed for a number, and `toFixed` its exact binary value. */
+function rounded(size: number, places: number): string {
+  const shifted = Math.round(Number(`${size}e${places}`));
+  return (Number.isSafeInteger(shifted) ? shifted / 10 ** places : size).toFixed(places);
+}
+
 function formatNumber(value: number | bigint, locale?: unknown, options: Intl.NumberFormatOptions = {}): string {
   check('toLocaleString', locale, options, [
     ...NUMBER_OPTIONS,
@@ -68,7 +74,7 @@ function formatNumber(value: number | bigint, locale?: unknown, options: Intl.Nu
   const most = options.maximumFractionDigits ?? Math.max(least, style === 'decimal' ? 3 : 0);
   const size = Math.abs(Number(value)) * (style === 'percent' ? 100 : 1);
   const plain =
-    typeof value === 'bigint' ? String(value).replace('-', '') : size.toFixed(most).replace('Infinity', '∞');
+    typeof value === 'bigint' ? String(value).replace('-', '') : rounded(size, most).replace('Infinity', '∞');
   const [whole = '', fraction = ''] = plain.split('.');
   const decimals = fraction.replace(/0+$/, '').padEnd(least, '0');
   const text = (useGrouping ? whole.replace(/\B(?=(\d{3})+$)/g, ',') : whole) + (decimals && `.${decimals}`);
@@ -104,7 +110,8 @@ for (const name of ['toString', 'toTimeString'] as const) {
 }
 
 // QuickJS compares code points, which puts all capitals first.
-define(String.prototype, 'localeCompare', (self: string, other: unknown) => {
+define(String.prototype, 'localeCompare', (self: string, other: unknown, locale?: unknown, options: object = {}) => {
+  check('localeCompare', locale, options, []);
   const compared = (key: (text: string) => string): number =>
     Number(key(String(self)) > key(String(other))) - Number(key(String(self)) < key(String(other)));
   const letters = (text: string): string =>
