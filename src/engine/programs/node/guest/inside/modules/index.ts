@@ -73,6 +73,11 @@ const silentChannel = (): object =>
     'subscribe traceCallback tracePromise traceSync',
   );
 
+function tracingChannel(): object {
+  const channels = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map((name) => [name, silentChannel()]);
+  return Object.assign(silentChannel(), Object.fromEntries(channels));
+}
+
 const LACKING = `child_process constants dgram dns dns/promises domain http2 inspector punycode
   readline readline/promises repl stream/consumers stream/web sys tls trace_events v8 vm wasi worker_threads zlib`;
 
@@ -86,7 +91,7 @@ export const BUILT_INS: Record<string, unknown> = {
   console: nodeConsole,
   crypto,
   diagnostics_channel: withLacking(
-    { channel: silentChannel, tracingChannel: silentChannel, hasSubscribers: () => false },
+    { channel: silentChannel, tracingChannel, hasSubscribers: () => false },
     'diagnostics_channel.',
     'subscribe unsubscribe',
   ),
