@@ -16,6 +16,7 @@ import dockerRun from './parts/docker-run.ts';
 import findingLines from './parts/finding-lines.ts';
 import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
+import helloApps from './parts/hello-apps.ts';
 import helm from './parts/helm.ts';
 import javascript from './parts/javascript.ts';
 import jq from './parts/jq.ts';
@@ -65,6 +66,7 @@ export const PARTS: Parts = {
   'finding-lines': findingLines,
   'flow-control': flowControl,
   'full-api': fullApi,
+  'hello-apps': helloApps,
   helm,
   javascript,
   jq,

@@ -177,7 +177,11 @@ function mayHave(state: ContainerdState, container: Container, path: string): bo
         (one.state === 'EXITED' && one.config.name !== container.config.name && !imageFor(one.config).known),
     );
   }
-  if (imageFor(container.config).layers?.rows.has(path)) return false;
+  const { layers, hasShell } = imageFor(container.config);
+  if (layers?.rows.has(path)) return false;
+  // Dockerfiles put their apps into /usr/src, and a base without a shell has nothing outside the system's directories.
+  if (layers && (path.startsWith('/usr/src/') || !(hasShell || /^\/(proc|sys|etc|lib|usr)\//.test(path))))
+    return hasUnknown(container);
   if (hasUnknown(container) || /^\/(proc|sys|etc\/ssl|lib|usr\/lib|usr\/src|usr\/share\/zoneinfo)\//.test(path))
     return true;
   return !imageFor(container.config).known && !path.startsWith('/tmp/');

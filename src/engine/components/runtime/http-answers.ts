@@ -81,15 +81,20 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
   if (requests !== (row.requests ?? 0)) state.containers.set(row.id, { ...row, requests });
   const path = request.path.replace(/\?.*/, '');
   const route = routes.find(
-    ({ path: wanted = '*', afterMs = 0, every, calls }) =>
+    ({ path: wanted = '*', method, afterMs = 0, every, calls }) =>
+      (!method || method === (request.method ?? 'GET') || (method === 'GET' && request.method === 'HEAD')) &&
       (wanted.endsWith('*') ? path.startsWith(wanted.slice(0, -1)) : path === wanted) &&
       upMs >= afterMs &&
       (upstream ? calls !== undefined : !every || (isCounted && requests % every === 0)),
   );
   if (route === undefined) return { status: 404, body: '404 page not found\n' };
-  const { status = 200, calls, body = calls ? '{response}' : '', log, failure, delayMs, cpuMs } = route;
-  const effort = { ...(delayMs !== undefined && { delayMs }), ...(cpuMs !== undefined && { cpuMs }) };
-  if (!calls && !log && !body.includes('{')) return { status, body, ...effort };
+  const { status = 200, calls, body = calls ? '{response}' : '', log, failure, delayMs, cpuMs, headers } = route;
+  const more = {
+    ...(headers && { headers }),
+    ...(delayMs !== undefined && { delayMs }),
+    ...(cpuMs !== undefined && { cpuMs }),
+  };
+  if (!calls && !log && !body.includes('{')) return { status, body, ...more };
   const trouble = upstream && troubleOf(upstream, calls ?? '');
   const response = trouble ?? (upstream && 'text' in upstream ? upstream.text : '');
   const placeholders = {
@@ -106,7 +111,7 @@ function fromRoutes(exchange: Exchange, routes: readonly Route[]): HttpAnswer {
     return failure === undefined
       ? { status: 502, body: `calling ${fill(calls ?? '').replace(/\/\/.*@/, '//')} has failed: ${trouble}\n` }
       : { status: 500, body: fill(failure) };
-  return { status, body: fill(body), ...effort };
+  return { status, body: fill(body), ...more };
 }
 
 const TROUBLES = { 'no-name': 'no such host', refused: 'connection refused', silence: 'timeout', empty: 'empty reply' };

@@ -1,4 +1,5 @@
 import { agreeIn } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import type { ContainerConfig } from '../../os/cri/messages.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
@@ -109,26 +110,33 @@ export function launchOf(state: ContainerdState, container: Container, files = f
 }
 
 /** Whether the container has a program of this name: from its image, a package manager or a volume. */
-export function hasProgram(files: FileSystem, { image, cwd }: Launch, name: string): boolean {
-  if (canHave(image, name) || files.readFile(INSTALLED_MARK) !== undefined) return true;
+export function hasProgram(files: FileSystem, launch: Launch, name: string): boolean {
+  const { image, cwd } = launch;
+  // No package brings the `./server` that a Dockerfile has not copied.
+  const mayBeInstalled = !image.base || /bin\/|^[^/]*$/.test(name);
+  if (canHave(image, name) || (mayBeInstalled && files.readFile(INSTALLED_MARK) !== undefined)) return true;
   const path = absolute(cwd, name);
-  if (!/^\S*\/\S+$/.test(name)) return false;
+  if (!/^\S*\/\S+$/.test(name)) return image.base !== undefined && fileOf(launch, name) !== undefined;
   return files.readFile(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
 }
 
-const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
-  const found = scriptFile(argv[0] ?? '', env('PATH') ?? '/usr/local/bin:/usr/bin:/bin', (path) =>
-    read(absolute(cwd, path)),
-  );
-  return found && !isBinary(read(absolute(cwd, found))) ? absolute(cwd, found) : undefined;
-};
+/** The program's file, if the model knows what is in it. */
+function fileOf({ argv, env, read, cwd }: Launch, name = argv[0] ?? ''): string | undefined {
+  const found = scriptFile(name, env('PATH') ?? '/usr/local/bin:/usr/bin:/bin', (path) => read(absolute(cwd, path)));
+  return found && absolute(cwd, found);
+}
+
+function scriptOf(launch: Launch): string | undefined {
+  const file = fileOf(launch);
+  return file && !isBinary(launch.read(file)) ? file : undefined;
+}
 
 /** Why runc cannot start a process. Source: opencontainers/runc libcontainer/init_linux.go. */
 export function startProblem(files: FileSystem, launch: Launch): string | undefined {
   const [name = ''] = launch.argv;
   if (name.includes('/') && files.list(absolute(launch.cwd, name))) return `exec: "${name}": is a directory`;
-  const script = scriptOf(launch);
-  if (script) return files.stat(script).mode & 0o111 ? undefined : `exec: "${name}": permission denied`;
+  const file = launch.image.base ? fileOf(launch) : scriptOf(launch);
+  if (file) return files.stat(file).mode & 0o111 ? undefined : `exec: "${name}": permission denied`;
   return hasProgram(files, launch, name) ? undefined : cannotExecute(name, 'missing');
 }
 
@@ -182,8 +190,9 @@ export function afterEntrypoint(launch: Launch): Launch {
 
 /** What a program of the container does; undefined for a tool, which its shell runs. */
 export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Behaviour | undefined {
-  if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   const name = baseName(launch.argv[0] ?? '');
+  const app = helloApp(launch, name);
+  if (!app && isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   if (codeFor(launch.image, name) || /^etcd(ctl|utl)$/.test(name)) return undefined;
   const from = (table: Behaviours): Behaviour | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
@@ -192,7 +201,8 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
     isOwn(launch.image, name) && !(launch.image.hasShell && isTool(name)) && !launch.image.tools.includes(name);
   if (isMain && launch.argv.some((word) => /^--(version|help)$/.test(word)))
     return unknown({ ...launch, taskMs: 0 }, launch.argv.join(' '));
-  const program = from(workers) ?? (isMain ? started(launch, from(servers) ?? server(launch)) : from(smallServers));
+  const program =
+    app ?? from(workers) ?? (isMain ? started(launch, from(servers) ?? server(launch)) : from(smallServers));
   if (program === undefined)
     return isTool(name) || isUtility(name) || isClient(name, launch.argv) ? undefined : unknown(launch);
   if (program.component !== undefined || program.isProxy || program.ports.length === 0) return program;
@@ -208,6 +218,22 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   const tries = Array<string>(5).fill(`nginx: [emerg] bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
   if (name.startsWith('nginx')) return exits(launch, 1, [...tries, 'nginx: [emerg] still could not bind()'], 2500);
   return exits(launch, 1, [`${name}: listen tcp :${taken}: bind: address already in use`], program.startMs);
+}
+
+/** The Go or Python app of a built image. */
+function helloApp(launch: Launch, name: string): Behaviour | undefined {
+  if (!launch.image.base) return undefined;
+  const file = fileOf(launch);
+  const binary = file && isBinary(launch.read(file)) ? file : undefined;
+  return binary || /^(python[\d.]*|flask|gunicorn|go)$/.test(name)
+    ? part('hello-apps').helloApp(launch, binary)
+    : undefined;
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    'hello-apps': { helloApp(launch: Launch, binary: string | undefined): Behaviour | undefined };
+  }
 }
 
 const programs = new Map<string, Behaviour>();

@@ -1,4 +1,5 @@
 import { toRFC3339, toRFC3339Micro } from '../../api/time.ts';
+import { formatDate } from '../../os/shell/date.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageFor, softwareName, versionOf } from './images.ts';
 import type { Behaviour } from './software/behaviour.ts';
@@ -27,6 +28,7 @@ export function placeholdersOf(state: ContainerdState, container: Container, at:
     klogError: () => klog('E'),
     klogWarning: () => klog('W'),
     time: () => toRFC3339(at).slice(0, 19).replaceAll('-', '/').replace('T', ' '),
+    logTime: () => formatDate(at, '%d/%b/%Y %T'),
     iso: () => toRFC3339(at),
     uptime: () => Math.round(at - startedAt) / 1000,
     hostname: () => sandbox?.config.hostname,
@@ -53,6 +55,7 @@ export function placeholdersFor({ method = 'GET', path, host, client = '', heade
   return {
     method: () => method,
     path: () => path,
+    pathname: () => path.split('?')[0],
     query: () => path.split('?')[1],
     host: () => host,
     body: () => body,

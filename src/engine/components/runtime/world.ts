@@ -243,7 +243,9 @@ function* resolved(io: Io, program: Behaviour, running?: Running): Run<Behaviour
 /** People need their tools, so this works also when it is typed. */
 function install(argv: readonly string[], io: Io): number {
   const installs = argv.includes('add') || argv.includes('install');
-  if (installs && !io.world.writeFile(INSTALLED_MARK, '', false)) throw new Failure('Read-only file system');
+  // In a built image the mark may be there already, and another user's.
+  const isMarked = !installs || io.world.writeFile(INSTALLED_MARK, '', false);
+  if (!isMarked && io.world.refusal(INSTALLED_MARK) !== 'Permission denied') throw new Failure('Read-only file system');
   warn(io, 'downloading packages', 'their programs are assumed to be installed');
   return 0;
 }

@@ -45,6 +45,8 @@ export interface ImageDescription {
 export interface Route {
   /** A whole path, or with `*` at its end the beginning of one. Without it every path fits. */
   readonly path?: string;
+  /** It fits only this method. `GET` also fits HEAD. */
+  readonly method?: string;
   /** It fits only once the process has run so long. */
   readonly afterMs?: number;
   /** It fits only every so many requests, probes apart. */
@@ -55,6 +57,7 @@ export interface Route {
   readonly cpuMs?: number;
   readonly status?: number;
   readonly body?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   /** An address that is asked first. Its answer is `{response}`, and its failure is this one's. */
   readonly calls?: string;
   /** The body, with status 500, if that call fails. `{response}` then says why. */
@@ -120,10 +123,12 @@ const fields = (checks: Readonly<Record<string, Check>>): Check =>
 const DAY_MS = 86_400_000;
 const ROUTE: Record<keyof Route, Check> = {
   path: expecting('a path that begins with /', (value) => typeof value === 'string' && value.startsWith('/')),
+  method: text,
   afterMs: whole(0, DAY_MS),
   every: whole(1, 1e6),
   status: whole(200, 599),
   body: text,
+  headers: mapOf(() => text),
   log: text,
   failure: text,
   delayMs: whole(0, DAY_MS),

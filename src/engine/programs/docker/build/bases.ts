@@ -34,8 +34,11 @@ export const SCRATCH: Draft = {
   layers: [],
 };
 
-/** What the catalogue does not say. Source: the Dockerfiles of docker-library/golang, httpd, redis and nginx/docker-nginx */
+/** What the catalogue does not say. Source: the Dockerfiles of docker-library/golang, httpd, redis and nginx/docker-nginx; GoogleContainerTools/distroless */
 const MORE_CONFIG: Readonly<Record<string, Partial<ImageConfig>>> = {
+  'distroless/nodejs': { entrypoint: ['/nodejs/bin/node'] },
+  'distroless/python': { entrypoint: ['/usr/bin/python3'] },
+  'distroless/java': { entrypoint: ['/usr/bin/java', '-jar'] },
   golang: { workingDir: '/go', env: { GOPATH: '/go', PATH: `/go/bin:/usr/local/go/bin:${DEFAULT_PATH}` } },
   httpd: { workingDir: '/usr/local/apache2' },
   nginx: { stopSignal: 'SIGQUIT' },
@@ -58,7 +61,7 @@ export function findBase(name: string, find: FindImage): Base | string {
   if (refusal) return refusal.message.replace(/^.*?failed to resolve image: /, '');
   const { digest, config } = asBuilt(content);
   const { known, name: short } = imageOf(reference);
-  const more = MORE_CONFIG[short];
+  const more = MORE_CONFIG[short.replace(/^gcr\.io\/(distroless\/[a-z]+).*/, '$1')];
   // The catalogue only assumes the user of an image that it does not know.
   const { user, ...rest } = config;
   const hasUser = user !== undefined && (known || reference.tag.includes('nonroot'));

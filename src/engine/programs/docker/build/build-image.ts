@@ -5,6 +5,7 @@ import { sizeOf } from '../../../os/shell/bulk.ts';
 import { baseName } from '../../../os/shell/tools/io.ts';
 import type { Assumption, Io } from '../../../os/shell/world.ts';
 import { next, type Run, recall, remember, type TerminalWorld } from '../../laptop/program.ts';
+import { notesOnApp } from './app-notes.ts';
 import { BuildError, inQuotes } from './build-error.ts';
 import { warningsOf } from './checks.ts';
 import { contextOf, readRules } from './context.ts';
@@ -41,6 +42,7 @@ export function* buildImage(io: Io<TerminalWorld>, request: BuildRequest): Run<B
   yield* show(io, request.progress, outcome.steps);
   yield* remember(CACHE, newestOf([...cache.values()]));
   for (const line of closingLines(request, definition, outcome)) io.err(line);
+  if (outcome.image) for (const line of notesOnApp(outcome.image, request.names[0], io.world.wallNow)) io.err(line);
   return outcome.image;
 }
 

@@ -54,8 +54,9 @@ export function runStep(stage: StageBuilder, instruction: Instruction): FileStep
       if (code !== 0) throw failed(`exit code: ${code}`);
       const isMounted = (path: string): boolean => mounts.some(({ target }) => `${path}/`.startsWith(`${target}/`));
       const files = Object.entries(container.changes()).filter(([path]) => !isMounted(path));
-      // Packages go to the system's directories, where the model takes any file for possible.
-      const mayLackFiles = assumptions.some(({ unknown }) => !unknown.includes('packages'));
+      // Other package managers than pip write only to the system's directories, or have their files in the model.
+      const isPip = /\bpip3?\b/.test(argv.join(' '));
+      const mayLackFiles = assumptions.some(({ unknown }) => isPip || !/package|compiling Go/.test(unknown));
       return { files: Object.fromEntries(files), mayLackFiles };
     },
   };

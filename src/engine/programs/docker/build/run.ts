@@ -5,15 +5,16 @@ import { part } from '../../../kernel/parts.ts';
 import { mix } from '../../../kernel/random.ts';
 import { isQuestion, type Question } from '../../../os/shell/network.ts';
 import { type ShellState, startShell } from '../../../os/shell/state.ts';
-import { baseName } from '../../../os/shell/tools/io.ts';
-import type { Answer, Assumption, ShellWorld } from '../../../os/shell/world.ts';
-import { accountTools } from './accounts.ts';
+import type { Answer, Assumption } from '../../../os/shell/world.ts';
 import type { BuildContainer } from './container.ts';
+import { withBuildTools } from './tools.ts';
 
 export interface Command {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
+  /** It is the container's own process, whose unknown programs are assumed to keep running. */
+  readonly isMain?: boolean;
 }
 
 export interface Ran {
@@ -26,14 +27,16 @@ export interface Ran {
 
 /** A command that has waited so often, or for so long, is taken never to end. */
 const WAITS_MAX = 300;
-export const RUN_MS_MAX = 600_000;
+const RUN_MS_MAX = 600_000;
 const LOG_LINES_MAX = 2_000;
 /** What it takes to start its container. */
 const START_MS = 150;
-/** Process 1 is a container's own, whose unknown programs are assumed to keep running. */
-const PID = 2;
 
-export function runCommand({ state, container }: BuildContainer, { argv, env, cwd }: Command, startedAt: number): Ran {
+export function runCommand(
+  { state, container }: BuildContainer,
+  { argv, env, cwd, isMain }: Command,
+  startedAt: number,
+): Ran {
   const { runShell, worldOf } = part('shell-tools');
   const assumptions: Assumption[] = [];
   let log: Ran['log'] = [];
@@ -42,9 +45,13 @@ export function runCommand({ state, container }: BuildContainer, { argv, env, cw
   let draws = startedAt;
   let answer: Answer | undefined;
   for (let waits = 0; waits < WAITS_MAX && ms <= RUN_MS_MAX; waits++) {
-    const context = { state, container, pid: PID, hasOpenInput: false, isTyped: false, signals: [] };
+    const context = { state, container, pid: isMain ? 1 : 2, hasOpenInput: false, isTyped: false, signals: [] };
     const clock = { now: ms, wallNow: startedAt + ms, random: () => mix(draws++) };
-    const { state: next, wait, lines } = runShell(shell, withBuildTools(worldOf(context, clock, assumptions)), answer);
+    const {
+      state: next,
+      wait,
+      lines,
+    } = runShell(shell, withBuildTools(worldOf(context, clock, assumptions), container), answer);
     shell = next;
     log = [...log, ...lines.map((line) => [ms, line] as const)].slice(-LOG_LINES_MAX);
     answer = undefined;
@@ -56,16 +63,6 @@ export function runCommand({ state, container }: BuildContainer, { argv, env, cw
   }
   return { code: undefined, ms: Math.min(ms, 2_000), log, assumptions };
 }
-
-const withBuildTools = (world: ShellWorld): ShellWorld => ({
-  ...world,
-  find(argv) {
-    const name = baseName(argv[0] ?? '');
-    // Debian's images have adduser too.
-    const isThere = Object.hasOwn(accountTools, name) && (name.startsWith('add') || world.has?.(name));
-    return isThere ? accountTools[name] : world.find?.(argv);
-  },
-});
 
 /** An address for documentation. Source: RFC 5737 */
 const SOMEWHERE = '203.0.113.1';

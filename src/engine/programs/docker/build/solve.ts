@@ -135,18 +135,21 @@ class Solver {
     const label = this.stages.length > 1 ? `${this.nameOf(stage)} ` : '';
     let counted = 0;
     const count = (): string => `[${label}${String(++counted).padStart(String(total).length)}/${total}]`;
-    if (typeof origin === 'string') this.pull(origin, `${count()} `);
+    const from = typeof origin === 'string' ? this.pull(origin, `${count()} `) : undefined;
     const { steps } = this.inputs;
     const readsContext = stage.instructions.some((one) => sourcesOf(one).includes(undefined));
     if (readsContext && !steps.includes(this.contextStep)) steps.push(this.contextStep);
     const builder = new StageBuilder(this.session, this.resultOf(origin), count);
+    const first = steps.length;
     for (const instruction of stage.instructions) builder.carryOut(instruction);
+    // BuildKit looks for the base in its cache only if the step after it has to run.
+    if (from?.ms === 0 && steps[first]?.isCached === false) from.isCached = true;
     return builder;
   }
 
   /** The layers of a base stay in the cache, and `docker images` does not list them. */
-  private pull(name: string, prefix = ''): void {
-    if (this.pulled.has(name)) return;
+  private pull(name: string, prefix = ''): Step | undefined {
+    if (this.pulled.has(name)) return undefined;
     this.pulled.add(name);
     const { digest, isRemote } = this.bases.get(name) as Base;
     const { cache, steps } = this.inputs;
@@ -154,6 +157,7 @@ class Solver {
     steps.push({ name: `${prefix}FROM ${shown}`, ms: isRemote && !cache.has(digest) ? PULL_MS : 0 });
     cache.delete(digest);
     cache.set(digest, { key: digest, layer: newLayer('', 0) });
+    return steps.at(-1);
   }
 
   private resultOf(origin: Origin): Result {

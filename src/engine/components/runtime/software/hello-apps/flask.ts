@@ -3,7 +3,21 @@ import { OWN_PREFIX } from '../../../../os/shell/assumptions.ts';
 import { absolute } from '../../../../os/shell/paths.ts';
 import type { Launch } from '../behaviour.ts';
 import { int, isTruthy, str } from './python-values.ts';
-import { asJson, asKnownText, asNumber, asText, type Callable, called, later, limited, Raised, type Reading, Thing, unread, type Value } from './reading.ts';
+import {
+  asJson,
+  asKnownText,
+  asNumber,
+  asText,
+  type Callable,
+  called,
+  later,
+  limited,
+  Raised,
+  type Reading,
+  Thing,
+  unread,
+  type Value,
+} from './reading.ts';
 import { type Handler, Listening, type Response } from './server.ts';
 
 const HTML = 'text/html; charset=utf-8';
@@ -51,13 +65,17 @@ export interface FlaskSetting {
 
 export function flaskModule(setting: FlaskSetting): Record<string, Value> {
   const request = new Thing('request', {});
-  const response = (body: Value, type: Value, status: Value = 200): Thing => new Thing('response', { body, type, status });
+  const response = (body: Value, type: Value, status: Value = 200): Thing =>
+    new Thing('response', { body, type, status });
   return {
     Flask: (_args, named) => (Object.keys(named).length > 0 ? unread() : application(setting, request)),
     request,
-    jsonify: ([value], named) => response(`${asJson(value ?? new Map(Object.entries(named)), true)}\n`, 'application/json'),
+    jsonify: ([value], named) =>
+      response(`${asJson(value ?? new Map(Object.entries(named)), true)}\n`, 'application/json'),
     Response: ([body = '', given], { status = given, mimetype = 'text/html', ...others }) =>
-      Object.keys(others).length > 0 ? unread() : response(body, asText(mimetype).replace(/^text\/.*/, '$&; charset=utf-8'), status),
+      Object.keys(others).length > 0
+        ? unread()
+        : response(body, asText(mimetype).replace(/^text\/.*/, '$&; charset=utf-8'), status),
     render_template_string: ([text], named) => rendered(asText(text), named),
     render_template: ([name], named) => {
       const text = setting.launch.read(absolute(`${setting.directory}/templates`, asKnownText(name)));
@@ -67,13 +85,24 @@ export function flaskModule(setting: FlaskSetting): Record<string, Value> {
   };
 }
 
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' };
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&#34;',
+  "'": '&#39;',
+};
 
 /** Only a template whose expressions are names. */
 function rendered(template: string, values: Readonly<Record<string, Value>>): string {
-  const text = template.replace(/\r?\n$/, '').replace(/\{\{\s*(\w+)\s*\}\}|\{[{%#]/g, (_all, name?: string) =>
-    str(name === undefined ? unread() : Object.hasOwn(values, name) ? values[name] : '').replace(/[&<>"']/g, (sign) => ENTITIES[sign] as string),
-  );
+  const text = template
+    .replace(/\r?\n$/, '')
+    .replace(/\{\{\s*(\w+)\s*\}\}|\{[{%#]/g, (_all, name?: string) =>
+      str(name === undefined ? unread() : Object.hasOwn(values, name) ? values[name] : '').replace(
+        /[&<>"']/g,
+        (sign) => ENTITIES[sign] as string,
+      ),
+    );
   return limited(text);
 }
 
@@ -108,7 +137,10 @@ function application(setting: FlaskSetting, request: Thing): Thing {
 
 function banner(module: string, host: string, port: number, debugs: boolean): string {
   const running = (address: string): string => ` * Running on http://${address}:${port}`;
-  const addresses = host === '0.0.0.0' ? [' * Running on all addresses (0.0.0.0)', running('127.0.0.1'), running(later('ip'))] : [running(host)];
+  const addresses =
+    host === '0.0.0.0'
+      ? [' * Running on all addresses (0.0.0.0)', running('127.0.0.1'), running(later('ip'))]
+      : [running(host)];
   return [
     ` * Serving Flask app '${module}'`,
     ` * Debug mode: ${debugs ? 'on' : 'off'}`,
@@ -118,7 +150,12 @@ function banner(module: string, host: string, port: number, debugs: boolean): st
   ].join('\n');
 }
 
-function handlersOf({ reading, launch, directory }: FlaskSetting, request: Thing, views: readonly View[], logsRequests: boolean): Handler[] {
+function handlersOf(
+  { reading, launch, directory }: FlaskSetting,
+  request: Thing,
+  views: readonly View[],
+  logsRequests: boolean,
+): Handler[] {
   const logged = (response: Response): Response => {
     if (logsRequests) reading.print(accessLine(response.status));
     return response;
@@ -137,13 +174,21 @@ function handlersOf({ reading, launch, directory }: FlaskSetting, request: Thing
   const pathOf = (rule: string): string => rule.replace(/<.*/, '*');
   const own = views
     .toSorted((a, b) => Number(a.rule.includes('<')) - Number(b.rule.includes('<')))
-    .flatMap(({ rule, methods, view }) => methods.map((method) => ({ path: pathOf(rule), method, answer: (path: string) => answer(view, method, path) })));
-  const builtIn = (path: string, response: Response): Handler => ({ path, isBuiltIn: true, answer: () => logged(response) });
+    .flatMap(({ rule, methods, view }) =>
+      methods.map((method) => ({ path: pathOf(rule), method, answer: (path: string) => answer(view, method, path) })),
+    );
+  const builtIn = (path: string, response: Response): Handler => ({
+    path,
+    isBuiltIn: true,
+    answer: () => logged(response),
+  });
   const hasStaticFiles = launch.list(`${directory}/static`).length > 0;
   return [
     ...own,
     ...views.map(({ rule }) => builtIn(pathOf(rule), NOT_ALLOWED)),
-    ...(hasStaticFiles ? [builtIn('/static/*', { status: 501, body: `${OWN_PREFIX}${NO_STATIC_FILES}\n`, headers: {} })] : []),
+    ...(hasStaticFiles
+      ? [builtIn('/static/*', { status: 501, body: `${OWN_PREFIX}${NO_STATIC_FILES}\n`, headers: {} })]
+      : []),
     builtIn('/*', NOT_FOUND),
   ];
 }
@@ -156,5 +201,9 @@ function responseOf(result: Value): Response {
       : content instanceof Map
         ? { body: `${asJson(content, true)}\n`, type: 'application/json' }
         : { body: content, type: HTML };
-  return { status: asNumber(status ?? given.status ?? 200), body: asText(given.body), headers: { 'Content-Type': asKnownText(given.type) } };
+  return {
+    status: asNumber(status ?? given.status ?? 200),
+    body: asText(given.body),
+    headers: { 'Content-Type': asKnownText(given.type) },
+  };
 }

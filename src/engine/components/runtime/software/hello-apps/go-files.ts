@@ -1,6 +1,7 @@
 /** The files of a Go program, and the binary that `go build` leaves in their place. */
-import { parseJson } from '../../../../api/json.ts';
+
 import { isFields } from '../../../../../model/api/unvalidated.ts';
+import { parseJson } from '../../../../api/json.ts';
 import { Failure } from '../../../../os/shell/failure.ts';
 import { above } from '../../../../os/shell/file-system.ts';
 import { absolute } from '../../../../os/shell/paths.ts';
@@ -17,6 +18,8 @@ export interface GoProgram {
   readonly needsGlibc?: boolean;
 }
 
+export const GLIBC_LOADER = '/lib64/ld-linux-x86-64.so.2';
+
 /** No program has a name that begins with a dash, so the shell takes it for no copy of one. */
 const HEADER = binaryText('-go');
 
@@ -26,8 +29,11 @@ export const asBinary = (program: GoProgram): string => HEADER + JSON.stringify(
 export function fromBinary(text: string): GoProgram | undefined {
   const parsed = text.startsWith(HEADER) ? parseJson(text.slice(HEADER.length)) : undefined;
   const value = parsed && 'value' in parsed ? parsed.value : undefined;
-  const areTexts = (fields: unknown): boolean => isFields(fields) && Object.values(fields).every((one) => typeof one === 'string');
-  return isFields(value) && areTexts(value.files) && areTexts(value.variables ?? {}) ? (value as unknown as GoProgram) : undefined;
+  const areTexts = (fields: unknown): boolean =>
+    isFields(fields) && Object.values(fields).every((one) => typeof one === 'string');
+  return isFields(value) && areTexts(value.files) && areTexts(value.variables ?? {})
+    ? (value as unknown as GoProgram)
+    : undefined;
 }
 
 export type GoPlace = Pick<Launch, 'cwd' | 'env' | 'read' | 'list'>;
@@ -54,13 +60,18 @@ export function moduleAt({ read }: GoPlace, directory: string): { root: string; 
   }
 }
 
-export const NO_MODULE = "go: go.mod file not found in current directory or any parent directory; see 'go help modules'";
+export const NO_MODULE =
+  "go: go.mod file not found in current directory or any parent directory; see 'go help modules'";
 
 /**
  * The main package that the operands name, with the name that its binary gets. Throws a `Failure` with the words of `go`.
  * Source: golang/go src/cmd/go/internal/load/pkg.go, modload/init.go
  */
-export function mainPackage(place: GoPlace, operands: readonly string[], usesModules: boolean): { name: string } & GoProgram {
+export function mainPackage(
+  place: GoPlace,
+  operands: readonly string[],
+  usesModules: boolean,
+): { name: string } & GoProgram {
   const { cwd, read, list } = place;
   const named = operands.filter((word) => word.endsWith('.go'));
   const sources = (paths: readonly string[]): GoProgram['files'] =>
@@ -71,7 +82,8 @@ export function mainPackage(place: GoPlace, operands: readonly string[], usesMod
   const module = moduleAt(place, cwd);
   if (module === undefined && usesModules) throw new Failure(NO_MODULE);
   const wanted = (operands[0] ?? '.').replace(/\/\.\.\.$/, '');
-  const inModule = module && `${wanted}/`.startsWith(`${module.path}/`) && module.root + wanted.slice(module.path.length);
+  const inModule =
+    module && `${wanted}/`.startsWith(`${module.path}/`) && module.root + wanted.slice(module.path.length);
   const directory = absolute(/^[./]/.test(wanted) ? cwd : '/go/src', inModule || wanted);
   const paths = list(directory).filter((name) => /^[^._].*(?<!_test|_windows|_darwin)\.go$/.test(name));
   if (paths.length === 0) throw new Failure(`no Go files in ${directory}`);

@@ -37,7 +37,13 @@ const FORMATS: Readonly<Record<string, Format>> = {
       if (verb === '%') return verb;
       const value = values.shift();
       if (verb === 'q') return JSON.stringify(asText(value));
-      return verb === 'v' ? shown(value) : verb === 's' ? asText(value) : verb === 'd' ? shown(asNumber(value)) : unread();
+      return verb === 'v'
+        ? shown(value)
+        : verb === 's'
+          ? asText(value)
+          : verb === 'd'
+            ? shown(asNumber(value))
+            : unread();
     });
     return values.length === 0 ? text : unread();
   },
@@ -120,7 +126,13 @@ const STATUSES = {
   StatusInternalServerError: 500,
   StatusServiceUnavailable: 503,
 };
-const METHODS = { MethodGet: 'GET', MethodPost: 'POST', MethodPut: 'PUT', MethodDelete: 'DELETE', MethodPatch: 'PATCH' };
+const METHODS = {
+  MethodGet: 'GET',
+  MethodPost: 'POST',
+  MethodPut: 'PUT',
+  MethodDelete: 'DELETE',
+  MethodPatch: 'PATCH',
+};
 const PLAIN = 'text/plain; charset=utf-8';
 
 function http(): Record<string, Value> {
@@ -129,7 +141,8 @@ function http(): Record<string, Value> {
     const own: [string, Value][] = [];
     const add: Callable = ([pattern, handler = null]) => {
       // A wildcard, a host name or a second handler for one pattern is not followed.
-      const isPlain = /^([A-Z]+ +)?\/[^{*]*(\{\$\})?$/.test(asKnownText(pattern)) && own.every(([one]) => one !== pattern);
+      const isPlain =
+        /^([A-Z]+ +)?\/[^{*]*(\{\$\})?$/.test(asKnownText(pattern)) && own.every(([one]) => one !== pattern);
       own.push(isPlain && typeof handler === 'function' ? [pattern as string, handler] : unread());
       return null;
     };
@@ -141,7 +154,8 @@ function http(): Record<string, Value> {
   const listen: Callable = ([given, handler]) => {
     const address = asKnownText(given).replace(/^$|:http$/, ':80');
     const port = (address.includes(':') && portOf(address)) || unread();
-    const all = typeof handler === 'function' ? [['/', handler] as const] : (patterns.get(handler ?? usual) ?? unread());
+    const all =
+      typeof handler === 'function' ? [['/', handler] as const] : (patterns.get(handler ?? usual) ?? unread());
     // As process 1, a Go program that does not handle SIGTERM exits with 2.
     throw new Listening(address.replace(/:\d+$/, ''), port, handlersOf(all), { onTerm: 2 });
   };
@@ -158,7 +172,8 @@ function http(): Record<string, Value> {
     NewServeMux: newMux,
     HandlerFunc: ([handler = null]) => handler,
     ListenAndServe: listen,
-    Server: (_args, { Addr = '', Handler = null }) => new Thing('server', { Addr, ListenAndServe: () => listen([Addr, Handler], {}) }),
+    Server: (_args, { Addr = '', Handler = null }) =>
+      new Thing('server', { Addr, ListenAndServe: () => listen([Addr, Handler], {}) }),
     Error: fail,
     NotFound: ([to = null]) => fail([to, '404 page not found', 404], {}),
   };
@@ -170,7 +185,8 @@ function handlersOf(patterns: readonly (readonly [pattern: string, handler: Valu
     const [, method, given = ''] = /^(?:([A-Z]+) +)?(.*)/.exec(pattern) ?? [];
     return { method, path: given.replace(/\/$/, '/*').replace('{$}', ''), handler };
   });
-  const rank = ({ path, method }: (typeof all)[number]): number => (path.endsWith('*') ? 0 : 1e6) + 2 * path.length + (method ? 1 : 0);
+  const rank = ({ path, method }: (typeof all)[number]): number =>
+    (path.endsWith('*') ? 0 : 1e6) + 2 * path.length + (method ? 1 : 0);
   const own = all
     .sort((a, b) => rank(b) - rank(a))
     .flatMap(({ method, path, handler }) =>
@@ -182,13 +198,18 @@ function handlersOf(patterns: readonly (readonly [pattern: string, handler: Valu
       })),
     );
   const refusal = { status: 405, body: 'Method Not Allowed\n', headers: { 'Content-Type': PLAIN } };
-  return [...own, ...all.filter(({ method }) => method).map(({ path }) => ({ path, isBuiltIn: true, answer: () => refusal }))];
+  return [
+    ...own,
+    ...all.filter(({ method }) => method).map(({ path }) => ({ path, isBuiltIn: true, answer: () => refusal })),
+  ];
 }
 
 function answer(handler: Value, method: string, path: string): Response {
   const response: Response = { status: 0, body: '', headers: {} };
   const set: Callable = ([name, value]) => {
-    const canonical = asKnownText(name).toLowerCase().replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
+    const canonical = asKnownText(name)
+      .toLowerCase()
+      .replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
     if (response.status === 0) response.headers[canonical] = asText(value);
     return null;
   };
@@ -212,7 +233,8 @@ function answer(handler: Value, method: string, path: string): Response {
     RemoteAddr: later('client'),
   });
   called(handler, [writer, request]);
-  if (response.body !== '') response.headers['Content-Type'] ??= HTML.test(response.body) ? 'text/html; charset=utf-8' : PLAIN;
+  if (response.body !== '')
+    response.headers['Content-Type'] ??= HTML.test(response.body) ? 'text/html; charset=utf-8' : PLAIN;
   return { ...response, status: response.status || 200 };
 }
 

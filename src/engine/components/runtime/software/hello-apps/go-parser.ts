@@ -14,14 +14,16 @@ import {
   type Value,
 } from './reading.ts';
 
-const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|[:=!<>+]=|&&|\|\||<<|\+\+|--|\n|\S/g;
+const TOKEN =
+  /\/\/.*|\/\*[\s\S]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|[:=!<>+]=|&&|\|\||<<|\+\+|--|\n|\S/g;
 const ENDS_STATEMENT = /^([\w"'`)\]}]|\+\+|--)/;
 
 function goTokens(source: string): Token[] {
   const tokens: Token[] = [];
   for (const token of tokensOf(`${source}\n`, TOKEN)) {
     if (token.text !== '\n' && !/^\/[/*]/.test(token.text)) tokens.push(token);
-    else if (token.text === '\n' && ENDS_STATEMENT.test(tokens.at(-1)?.text ?? '')) tokens.push({ ...token, text: ';' });
+    else if (token.text === '\n' && ENDS_STATEMENT.test(tokens.at(-1)?.text ?? ''))
+      tokens.push({ ...token, text: ';' });
   }
   return tokens;
 }
@@ -140,7 +142,10 @@ export class GoParser extends Parser {
     const make: Value = (args, named) => {
       const values = fields.map(([field, type], at): Value => named[field] ?? args[at] ?? ZERO[type] ?? unread());
       const members = Object.fromEntries(fields.map(([field], at) => [field, values[at] as Value]));
-      return new Thing('struct', { ...members, '%json': new Map(fields.map(([, , key], at) => [key, values[at] as Value])) });
+      return new Thing('struct', {
+        ...members,
+        '%json': new Map(fields.map(([, , key], at) => [key, values[at] as Value])),
+      });
     };
     return this.defining(name, constant(make));
   }
@@ -180,7 +185,9 @@ export class GoParser extends Parser {
     if (first) this.expect(';');
     const test = this.binary();
     const yes = this.block();
-    const no = this.accept('else') ? this.nested(() => (this.accept('if') ? this.conditional() : this.block())) : undefined;
+    const no = this.accept('else')
+      ? this.nested(() => (this.accept('if') ? this.conditional() : this.block()))
+      : undefined;
     return (outer) => {
       const scope = outer.inner();
       first?.(scope);
@@ -262,7 +269,8 @@ export class GoParser extends Parser {
     if (text === '(') return this.listUntil(')', () => this.binary())[0] ?? unread();
     if (text === 'map') return this.map();
     // Bytes are a text here.
-    if (text === '[' && this.accept(']') && this.accept('byte') && this.peek() === '(') return (scope) => scope.get('string');
+    if (text === '[' && this.accept(']') && this.accept('byte') && this.peek() === '(')
+      return (scope) => scope.get('string');
     return isName(text) ? (scope) => scope.get(text) : unread();
   }
 

@@ -22,7 +22,15 @@ export function tokensOf(source: string, pattern: RegExp): Token[] {
   });
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\n': '', '\\': '\\', '"': '"', "'": "'" };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  '\n': '',
+  '\\': '\\',
+  '"': '"',
+  "'": "'",
+};
 
 export const unescaped = (text: string): string =>
   text.replace(/\\(u[\da-f]{4}|.)/gis, (_all, code: string) =>
@@ -70,7 +78,8 @@ export abstract class Parser {
         scope.reading.countStatement();
         return follow(scope);
       } catch (error) {
-        if (error instanceof Unread) error.place ??= { file: this.file, line, text: this.lines[line - 1]?.trim() ?? '' };
+        if (error instanceof Unread)
+          error.place ??= { file: this.file, line, text: this.lines[line - 1]?.trim() ?? '' };
         throw error;
       }
     };
@@ -93,7 +102,8 @@ export abstract class Parser {
     const rest: [string, Expression][] = [];
     while (signs.includes(this.peek())) rest.push([this.take(), this.binary(level + 1)]);
     if (rest.length === 0) return first;
-    return (scope) => rest.reduce((left, [sign, right]) => this.operate(sign, left, () => right(scope), scope), first(scope));
+    return (scope) =>
+      rest.reduce((left, [sign, right]) => this.operate(sign, left, () => right(scope), scope), first(scope));
   }
 
   /** Items with commas between them, and the bracket that closes them. */

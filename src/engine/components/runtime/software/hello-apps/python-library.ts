@@ -7,11 +7,29 @@ import type { Launch } from '../behaviour.ts';
 import { accessLine, flaskModule } from './flask.ts';
 import { PythonParser } from './python-parser.ts';
 import { int, isTruthy, str } from './python-values.ts';
-import { asJson, asKnownText, asNumber, asText, type Callable, called, Exited, later, limited, Raised, type Reading, Scope, Thing, unread, type Value } from './reading.ts';
+import {
+  asJson,
+  asKnownText,
+  asNumber,
+  asText,
+  type Callable,
+  called,
+  Exited,
+  later,
+  limited,
+  Raised,
+  type Reading,
+  Scope,
+  Thing,
+  unread,
+  type Value,
+} from './reading.ts';
 import { type Handler, Listening, type Response } from './server.ts';
 
 /** Importing these does nothing by itself. What a program takes from them is not understood. */
-const HARMLESS = wordsOf('datetime logging math pathlib random re signal string threading time typing uuid urllib urllib.parse');
+const HARMLESS = wordsOf(
+  'datetime logging math pathlib random re signal string threading time typing uuid urllib urllib.parse',
+);
 
 export class Python {
   private readonly modules = new Map<string, Thing>();
@@ -37,7 +55,8 @@ export class Python {
       print: (args, { end = '\n', sep = ' ', flush = false, file }) => {
         const text = args.map(str).join(asText(sep)) + asText(end);
         const isUnbuffered = launch.argv.includes('-u') || Boolean(launch.env('PYTHONUNBUFFERED'));
-        if (isUnbuffered || isTruthy(flush) || (file instanceof Thing && file.kind === 'stderr')) return reading.print(text);
+        if (isUnbuffered || isTruthy(flush) || (file instanceof Thing && file.kind === 'stderr'))
+          return reading.print(text);
         if (reading.request === 0) this.buffered = limited(this.buffered + text);
         return null;
       },
@@ -56,7 +75,9 @@ export class Python {
     this.modules.set(name, module);
     const scope = this.builtIns.inner();
     scope.names.set('__name__', name);
-    new PythonParser(file, source.replaceAll('\r\n', '\n').replace(/^\uFEFF/, ''), (other) => this.import(other)).read()(scope);
+    new PythonParser(file, source.replaceAll('\r\n', '\n').replace(/^\uFEFF/, ''), (other) =>
+      this.import(other),
+    ).read()(scope);
     Object.assign(module.members, Object.fromEntries(scope.names));
     return module;
   }
@@ -79,11 +100,16 @@ export class Python {
       case 'os':
         return { getenv, environ: new Thing('environ', { get: getenv }), uname: () => ['Linux', later('hostname')] };
       case 'socket':
-        return { gethostname: hostname, gethostbyname: ([host]) => (host === later('hostname') ? later('ip') : unread()) };
+        return {
+          gethostname: hostname,
+          gethostbyname: ([host]) => (host === later('hostname') ? later('ip') : unread()),
+        };
       case 'platform':
         return { node: hostname };
       case 'json':
-        return { dumps: ([value = null], named) => (Object.keys(named).length > 0 ? unread() : asJson(value, false, ' ')) };
+        return {
+          dumps: ([value = null], named) => (Object.keys(named).length > 0 ? unread() : asJson(value, false, ' ')),
+        };
       case 'sys':
         return {
           stderr: new Thing('stderr'),
@@ -116,11 +142,16 @@ export class Python {
     const methods = Object.keys(members).flatMap((name) => /^do_([A-Z]+)$/.exec(name)?.slice(1) ?? []);
     const servesFiles = kind === 'files' && !methods.includes('GET');
     if ((kind !== 'files' && kind !== 'handler') || members.__init__ || (servesFiles && methods.length > 0)) unread();
-    const handlers = methods.map((method): Handler => ({ path: '/*', method, answer: (path) => answer(this.reading, members, method, path) }));
+    const handlers = methods.map(
+      (method): Handler => ({ path: '/*', method, answer: (path) => answer(this.reading, members, method, path) }),
+    );
     const unsupported = { status: 501, body: `Unsupported method ('${later('method')}')\n`, headers: {} };
     const all = [...handlers, { path: '/*', isBuiltIn: true, answer: () => unsupported }];
     const traits = servesFiles ? { http: 'listing' as const, docRoot: this.launch.cwd } : {};
-    const listening = new Listening(asKnownText(host), asNumber(port), servesFiles ? [] : all, { onTerm: undefined, ...traits });
+    const listening = new Listening(asKnownText(host), asNumber(port), servesFiles ? [] : all, {
+      onTerm: undefined,
+      ...traits,
+    });
     return new Thing('server', {
       serve_forever: () => {
         throw listening;

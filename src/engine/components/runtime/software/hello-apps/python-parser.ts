@@ -27,7 +27,8 @@ function pythonTokens(source: string): Token[] {
     const { text } = token;
     brackets += Number(/^[([{]$/.test(text)) - Number(/^[)\]}]$/.test(text));
     if (text !== '\n' && text !== '\\\n' && !text.startsWith('#')) tokens.push(token);
-    else if (text === '\n' && brackets <= 0 && (tokens.at(-1)?.text ?? ';') !== ';') tokens.push({ ...token, text: ';' });
+    else if (text === '\n' && brackets <= 0 && (tokens.at(-1)?.text ?? ';') !== ';')
+      tokens.push({ ...token, text: ';' });
   }
   return tokens;
 }
@@ -171,7 +172,8 @@ export class PythonParser extends Parser {
     const adds = this.take() === '+=';
     const value = this.values();
     const [name = ''] = names;
-    const added: Expression = (scope) => operateInPython('+', scope.names.get(name) ?? unread(), value(scope), scope.reading);
+    const added: Expression = (scope) =>
+      operateInPython('+', scope.names.get(name) ?? unread(), value(scope), scope.reading);
     return this.assigning(names, adds ? added : value);
   }
 
@@ -202,7 +204,8 @@ export class PythonParser extends Parser {
   private assigning(names: readonly string[], value: Expression): Statement {
     return (scope) => {
       const result = value(scope);
-      const values = names.length === 1 ? [result] : Array.isArray(result) && result.length === names.length ? result : unread();
+      const values =
+        names.length === 1 ? [result] : Array.isArray(result) && result.length === names.length ? result : unread();
       for (const [at, name] of names.entries()) scope.names.set(name, values[at]);
       return undefined;
     };

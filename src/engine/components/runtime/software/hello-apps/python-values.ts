@@ -31,8 +31,11 @@ export function str(value: Value | undefined = ''): string {
 export function int(value: Value | undefined): number {
   if (typeof value === 'number') return value;
   if (value === null)
-    throw new Raised("TypeError: int() argument must be a string, a bytes-like object or a real number, not 'NoneType'");
-  if (!/^\s*[-+]?\d+\s*$/.test(asKnownText(value))) throw new Raised(`ValueError: invalid literal for int() with base 10: '${value}'`);
+    throw new Raised(
+      "TypeError: int() argument must be a string, a bytes-like object or a real number, not 'NoneType'",
+    );
+  if (!/^\s*[-+]?\d+\s*$/.test(asKnownText(value)))
+    throw new Raised(`ValueError: invalid literal for int() with base 10: '${value}'`);
   return Number(value);
 }
 

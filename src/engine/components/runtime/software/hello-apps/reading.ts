@@ -56,7 +56,8 @@ export const asText = (value: Value | undefined): string => (typeof value === 's
 export const asNumber = (value: Value | undefined): number => (typeof value === 'number' ? value : unread());
 
 /** A text that is completely known by now. */
-export const asKnownText = (value: Value | undefined): string => (asText(value).includes(OPEN) ? unread() : asText(value));
+export const asKnownText = (value: Value | undefined): string =>
+  asText(value).includes(OPEN) ? unread() : asText(value);
 
 const TEXT_MAX = 200_000;
 export const limited = (text: string): string => (text.length > TEXT_MAX ? unread() : text);
@@ -102,7 +103,8 @@ export class Reading {
   areEqual(a: Value, b: Value): boolean {
     const other = a === PATH ? b : b === PATH ? a : undefined;
     if (typeof other === 'string') this.comparedPaths.add(asKnownText(other));
-    else if (typeof a === 'string' && typeof b === 'string' && a !== '' && b !== '') return asKnownText(a) === asKnownText(b);
+    else if (typeof a === 'string' && typeof b === 'string' && a !== '' && b !== '')
+      return asKnownText(a) === asKnownText(b);
     else if (typeof a === 'object' && typeof b === 'object' && a !== null && b !== null) unread();
     return a === b;
   }
