@@ -15,10 +15,11 @@ export interface Build {
 /** Saves the files in a directory of their own, and runs `docker build` there. */
 export function build(cluster: SimulatedCluster, files: Readonly<Record<string, string>>, flags = ''): Build {
   const directory = sha256Hex(JSON.stringify(files)).slice(0, 8);
-  for (const [name, text] of Object.entries(files)) perform(cluster, { act: 'saveFile', path: `${directory}/${name}`, text });
+  for (const [name, text] of Object.entries(files))
+    perform(cluster, { act: 'saveFile', path: `${directory}/${name}`, text });
   const { output, status } = typeLine(cluster, `(cd ${directory}; docker build -t last ${flags} .)`);
-  const { notes } = LAPTOP;
-  const images = (notes.get('docker/images')?.value ?? []) as readonly { names: string[]; content: BuiltImage }[];
+  const notes = cluster.kernel.state<KubectlState>('kubectl@laptop')?.laptop?.notes;
+  const images = (notes?.get('docker/images')?.value ?? []) as readonly { names: string[]; content: BuiltImage }[];
   const last = images.find(({ names }) => names.includes('docker.io/library/last:latest'));
   return { output, status, image: status === 0 ? last?.content : undefined };
 }

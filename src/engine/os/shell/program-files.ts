@@ -18,7 +18,7 @@ const USUAL_DIRECTORIES = DEFAULT_PATH.split(':');
 
 const BINARY_MARK = '\x7fELF';
 export const isBinary = (text: string | undefined): boolean => text?.startsWith(BINARY_MARK) === true;
-/** The content that a copy of an installed program gets. */
+/** The content that a copy of an installed program gets. With a dash before the name, a build has made the program. */
 export const binaryText = (name: string): string => `${BINARY_MARK} ${name}\n`;
 
 const isExecutable = ({ mode = 0o755 }: FileRow): boolean => (mode & 0o111) !== 0;
@@ -31,6 +31,7 @@ export function programFile(places: ProgramPlaces, command: string, searchPath: 
   for (const path of isPath ? [command] : searchPath.split(':').map((directory) => `${directory}/${name}`)) {
     const target = places.writtenAt(path)?.link ? places.realPath(path) : path;
     const row = places.writtenAt(target);
+    if (row?.text?.startsWith(`${BINARY_MARK} -`) && isExecutable(row)) return { is: 'program', name: path };
     if (row?.text && isExecutable(row))
       return isBinary(row.text) ? copyOf(places, row.text.split(/\s/)[1] ?? name, name) : { is: 'script', path };
     if (target !== path && row === undefined)

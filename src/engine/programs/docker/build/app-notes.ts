@@ -17,7 +17,7 @@ export function notesOnApp(image: BuiltImage, name: string | undefined, now: num
     Object.entries(files).some(([path, { text = '' }]) => /\.(py|go)$/.test(path) || fromBinary(text)),
   );
   if (!hasApp || argv.length === 0 || image.base?.includes('/node')) return [];
-  const container = openContainer(image, now, { env });
+  const container = openContainer(image, now, { env, cwd: workingDir });
   const { assumptions } = runCommand(container, { argv, env, cwd: workingDir || '/', isMain: true }, now);
   const read = assumptions.findLast(({ unknown }) => /^(running (Go|Python)$|line \d+ of )/.test(unknown));
   if (read === undefined) return [];

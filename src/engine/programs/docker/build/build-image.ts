@@ -83,6 +83,7 @@ function attempt(
   const { name, source, ignored } = definition;
   const { wallNow } = io.world;
   const details = [`transferring dockerfile: ${sizeText(Math.max(2, sizeOf(source ?? '')))}`];
+  /** @translate nothing */
   const steps: Step[] = [{ name: `[internal] load build definition from ${name}`, ms: 20, details }];
   const outcome: Outcome = { steps, assumptions: [] };
   try {

@@ -28,6 +28,9 @@ export interface BuildContainer {
 export interface Process {
   readonly user?: User;
   readonly env?: Readonly<Record<string, string>>;
+  readonly cwd?: string;
+  /** A file that is not there is assumed to be, because an unknown program may have made it. */
+  readonly assumesFiles?: boolean;
 }
 
 const ID = '0'.repeat(64);
@@ -35,7 +38,7 @@ const NAME = 'buildkitsandbox';
 const ADDRESS = '172.17.0.2';
 const ROOT_KEY = layerOf(ID);
 /** The runtime mounts these, so no layer has them. */
-const MOUNTED = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf))(\/|$)/;
+export const MOUNTED = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf))(\/|$)/;
 
 const MACHINE: MachineConfig = {
   name: NAME,
@@ -52,7 +55,7 @@ const MACHINE: MachineConfig = {
   serviceSubnet: '',
 };
 
-export function openContainer(image: Draft, now: number, { user = ROOT, env = {} }: Process = {}): BuildContainer {
+export function openContainer(image: Draft, now: number, process: Process = {}): BuildContainer {
   const state = createContainerd(MACHINE, undefined);
   state.sandboxes.set(ID, {
     id: ID,
@@ -72,7 +75,7 @@ export function openContainer(image: Draft, now: number, { user = ROOT, env = {}
       dns: NODE_DNS,
     },
   });
-  const container = containerOf(image, now, user, env);
+  const container = containerOf(image, now, process);
   state.containers.set(ID, container);
   const put = (rows: Layer['files']): void => {
     for (const [path, row] of Object.entries(rows)) {
@@ -91,7 +94,11 @@ export function openContainer(image: Draft, now: number, { user = ROOT, env = {}
   };
 }
 
-function containerOf(image: Draft, now: number, user: User, env: Process['env'] = {}): Container {
+function containerOf(
+  image: Draft,
+  now: number,
+  { user = ROOT, env = {}, cwd = '', assumesFiles = false }: Process,
+): Container {
   const { base = 'scratch' } = image;
   return {
     id: ID,
@@ -105,7 +112,7 @@ function containerOf(image: Draft, now: number, user: User, env: Process['env'] 
       built: { ...image, id: ID, digest: ID, layers: [] },
       command: [],
       args: [],
-      workingDir: '',
+      workingDir: cwd,
       envs: Object.entries(env).map(([key, value]) => ({ key, value })),
       mounts: [],
       ports: [],
@@ -126,7 +133,7 @@ function containerOf(image: Draft, now: number, user: User, env: Process['env'] 
     message: '',
     image: base,
     imageRef: base,
-    program: exits({ image: UNKNOWN_IMAGE, argv: [] }, 0),
+    program: { ...exits({ image: UNKNOWN_IMAGE, argv: [] }, 0), isUnknown: assumesFiles },
     waits: 0,
   };
 }

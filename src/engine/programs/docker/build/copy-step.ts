@@ -4,7 +4,18 @@ import { baseName } from '../../../os/shell/tools/io.ts';
 import { BuildError } from './build-error.ts';
 import { openContainer } from './container.ts';
 import { type Rule, readRules } from './context.ts';
-import { exists, extracted, fileItem, type Item, itemAt, notFound, pathsMatching, place, standIn } from './copy.ts';
+import {
+  exists,
+  extracted,
+  fileItem,
+  type Item,
+  isStandIn,
+  itemAt,
+  notFound,
+  pathsMatching,
+  place,
+  standIn,
+} from './copy.ts';
 import type { Instruction } from './dockerfile.ts';
 import type { FileStep, StageBuilder } from './stage.ts';
 import { flagOf, pathsOf } from './stages.ts';
@@ -41,7 +52,7 @@ export function copyStep(stage: StageBuilder, instruction: Instruction): FileSte
     make: () => {
       const container = openContainer(image, session.now());
       place(container, items, placing, session.now());
-      return { files: container.changes() };
+      return { files: container.changes(), mayLackFiles: items.some(isStandIn) };
     },
   };
 }

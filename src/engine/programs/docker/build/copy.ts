@@ -72,7 +72,9 @@ export const fileItem = (path: string, text: string, mode = 0o644): Item => ({
 });
 
 /** Takes the place of a file whose content the model cannot know. It runs as an unknown program does. */
-export const standIn = (path: string): Item => fileItem(path, binaryText('-unknown'), 0o755);
+export const standIn = (path: string): Item => fileItem(path, STAND_IN, 0o755);
+const STAND_IN = binaryText('-unknown');
+export const isStandIn = ({ rows }: Item): boolean => rows[0]?.[1].text === STAND_IN;
 
 /** What is in an archive, or else the item itself. */
 export function extracted(item: Item): Item {
@@ -100,7 +102,8 @@ export function place({ files, put }: BuildContainer, items: readonly Item[], pl
     for (const [below, row] of rows) {
       const to = absolute('/', top + below);
       const isDirectory = row.text === undefined && row.link === undefined;
-      if (isDirectory && files.readFile(to) !== undefined) throw new BuildError(`cannot copy to non-directory: ${to}`);
+      if (isDirectory && (files.readFile(to) ?? STAND_IN) !== STAND_IN)
+        throw new BuildError(`cannot copy to non-directory: ${to}`);
       if (!isDirectory && files.readLink(to) === undefined && files.list(to))
         throw new BuildError(`cannot replace to directory ${to} with file`);
       makeDirectories(files, above(to), owner);
@@ -116,6 +119,8 @@ export function place({ files, put }: BuildContainer, items: readonly Item[], pl
 /** Those that are new belong to the owner. */
 export function makeDirectories(files: FileSystem, path: string, owner: Owner): void {
   if (files.list(path)) return;
+  // It turns out to have stood for a directory.
+  if (files.readFile(path) === STAND_IN) files.remove(path);
   if (files.readFile(path) !== undefined) throw new BuildError(`mkdir ${path}: not a directory`);
   makeDirectories(files, above(path), owner);
   files.makeDirectory(path);

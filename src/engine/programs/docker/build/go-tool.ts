@@ -1,4 +1,4 @@
-/** `go build`, `go install`, `go mod` and `go get`. Nothing is compiled: the binary carries the sources, for the reader. */
+/** `go build`, `go install`, `go mod`, `go get` and `go env -w`. Nothing is compiled: the binary carries the sources, for the reader. */
 import type { Image } from '../../../components/runtime/image.ts';
 import {
   asBinary,
@@ -9,9 +9,10 @@ import {
   readGoOptions,
   usesModules,
 } from '../../../components/runtime/software/hello-apps/go-files.ts';
+import { setting } from '../../../components/runtime/software/servers.ts';
 import { assume } from '../../../os/shell/assumptions.ts';
 import { Failure } from '../../../os/shell/failure.ts';
-import { above } from '../../../os/shell/file-system.ts';
+import { above, install } from '../../../os/shell/file-system.ts';
 import { baseName, write } from '../../../os/shell/tools/io.ts';
 import type { Io, Program } from '../../../os/shell/world.ts';
 
@@ -20,15 +21,18 @@ export const goTool =
   (image: Image, name: string): Program =>
   ([, command, ...words], io) => {
     const { world } = io;
+    const settings = `${io.get('HOME')}/.config/go/env`;
     const place: GoPlace = {
       cwd: io.cwd,
-      env: (variable) => io.get(variable),
+      env: (variable) => io.get(variable) ?? setting(world.readFile(settings), variable),
       read: world.readFile,
       list: (path) => world.list(path) ?? [],
     };
     const needsModule = usesModules(place, image.version);
     try {
-      if (command === 'mod' && words[0] === 'init') initModule(io, words[1], image.version);
+      if (command === 'env')
+        install(world, { [settings]: [world.readFile(settings) ?? '', ...words.slice(1)].join('\n') });
+      else if (command === 'mod' && words[0] === 'init') initModule(io, words[1], image.version);
       else if (command === 'build' || command === 'install')
         build(io, place, words, { installs: command === 'install', needsModule, hasGlibc: !name.includes('alpine') });
       else if (needsModule && !moduleAt(place, io.cwd))
@@ -64,7 +68,7 @@ function build(io: Io, place: GoPlace, words: readonly string[], { installs, nee
   const set = [...linker.matchAll(/-X[ =]+(?:'main\.(\w+)=([^']*)'|"main\.(\w+)=([^"]*)"|main\.(\w+)=(\S*))/g)];
   const variables = Object.fromEntries(set.map((match) => match.slice(1).filter((one) => one !== undefined)));
   // With cgo, the package net uses the C library. Source: golang/go src/net/net.go, "Name Resolution"
-  const usesCgo = hasGlibc && io.get('CGO_ENABLED') !== '0' && (io.get('GOARCH') || 'amd64') === 'amd64';
+  const usesCgo = hasGlibc && place.env('CGO_ENABLED') !== '0' && (place.env('GOARCH') || 'amd64') === 'amd64';
   const isStatic = linker.includes('-static') || options.get('tags')?.includes('netgo');
   const needsGlibc = usesCgo && !isStatic && Object.values(files).some((source) => /"net(\/http)?"/.test(source));
   const given = installs ? `${io.get('GOBIN') ?? `${io.get('GOPATH') ?? '/go'}/bin`}/` : (options.get('o') ?? './');

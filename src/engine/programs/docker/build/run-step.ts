@@ -3,12 +3,12 @@ import { absolute } from '../../../os/shell/paths.ts';
 import { ownerOf, userNamed } from './accounts.ts';
 import { BuildError, inQuotes } from './build-error.ts';
 import { commandOf } from './configure.ts';
-import { type Draft, openContainer } from './container.ts';
+import { type BuildContainer, type Draft, openContainer } from './container.ts';
 import { fileItem, type Item, makeDirectories, place } from './copy.ts';
 import { itemsOf } from './copy-step.ts';
 import type { Instruction } from './dockerfile.ts';
 import { newLayer } from './layers.ts';
-import { runCommand } from './run.ts';
+import { type Ran, runCommand } from './run.ts';
 import type { FileStep, StageBuilder } from './stage.ts';
 
 /** It is there while the command runs, and no layer has it. */
@@ -21,7 +21,10 @@ interface Mount {
 
 /** @translate notes */
 const ENDLESS =
-  'this command does not end, so a real build would wait for ever. RUN is for preparing the image. Start a server with CMD.';
+  'this command does not end, so a real build would wait forever. RUN is for preparing the image. Start a server with CMD.';
+
+/** @translate notes */
+const MAY_BE_OURS = 'this command may have failed only because an earlier program was assumed, and did not really run.';
 
 export function runStep(stage: StageBuilder, instruction: Instruction): FileStep {
   const { session, image, args } = stage;
@@ -46,21 +49,31 @@ export function runStep(stage: StageBuilder, instruction: Instruction): FileStep
         else makeDirectories(asRoot.files, target, ownerOf(asRoot.files, owner ?? '0'));
       const prepared: Draft = { ...image, layers: [...image.layers, newLayer('', now, asRoot.changes())] };
       const env = { HOME: user.home, ...variables };
-      const container = openContainer(prepared, now, { user, env });
-      const { code, ms, log, assumptions } = runCommand(container, { argv, env, cwd: workingDir || '/' }, now);
+      const cwd = workingDir || '/';
+      const attempt = (assumesFiles: boolean): Ran & { container: BuildContainer } => {
+        const container = openContainer(prepared, now, { user, env, cwd, assumesFiles });
+        return { ...runCommand(container, { argv, env, cwd }, now), container };
+      };
+      const first = attempt(false);
+      const mayLackFiles = mayHaveMadeFiles(argv, first.assumptions);
+      // It may have failed only for want of a file that an unknown program would have made.
+      const isDoubtful = Boolean(first.code) && (mayLackFiles || stage.mayLackFiles);
+      const second = isDoubtful ? attempt(true) : undefined;
+      const { code, ms, log, assumptions, container } = second?.code === 0 ? second : first;
       Object.assign(step, { ms, log });
       session.assumptions.push(...assumptions);
       if (code === undefined) throw failed('context canceled', ENDLESS);
-      if (code !== 0) throw failed(`exit code: ${code}`);
+      if (code !== 0) throw failed(`exit code: ${code}`, isDoubtful ? MAY_BE_OURS : undefined);
       const isMounted = (path: string): boolean => mounts.some(({ target }) => `${path}/`.startsWith(`${target}/`));
       const files = Object.entries(container.changes()).filter(([path]) => !isMounted(path));
-      // Other package managers than pip write only to the system's directories, or have their files in the model.
-      const isPip = /\bpip3?\b/.test(argv.join(' '));
-      const mayLackFiles = assumptions.some(({ unknown }) => isPip || !/package|compiling Go/.test(unknown));
       return { files: Object.fromEntries(files), mayLackFiles };
     },
   };
 }
+
+/** Other package managers than pip write only to the system's directories, or have their files in the model. */
+const mayHaveMadeFiles = (argv: readonly string[], assumptions: Ran['assumptions']): boolean =>
+  assumptions.some(({ unknown }) => /\bpip3?\b/.test(argv.join(' ')) || !/package|compiling Go/.test(unknown));
 
 /** A heredoc that stands alone is the script. Others are left to the shell. */
 function commandLineOf(instruction: Instruction, shell: readonly string[]): { argv: string[]; script: Mount[] } {

@@ -1,9 +1,10 @@
 /** Builds the stages that the target needs. Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert.go */
 import { sizeOf } from '../../../os/shell/bulk.ts';
+import { absolute } from '../../../os/shell/paths.ts';
 import { wordsOf } from '../../../os/shell/tools/io.ts';
 import { type Base, type FindImage, findBase, fullNameOf, SCRATCH } from './bases.ts';
 import { BuildError, blaming, inQuotes } from './build-error.ts';
-import { type Draft, openContainer } from './container.ts';
+import { type Draft, MOUNTED, openContainer } from './container.ts';
 import type { Source } from './context.ts';
 import type { Dockerfile, Instruction } from './dockerfile.ts';
 import { expand } from './expand.ts';
@@ -176,6 +177,7 @@ class Solver {
       const mayBeInBase = (path: string): boolean => image.base !== undefined && OF_SYSTEM.test(path);
       return {
         ...files,
+        list: (path) => files.list(path)?.filter((name) => !MOUNTED.test(absolute(path, name))),
         mayHave: (path) => mayLackFiles || mayBeInBase(path) || (typeof origin === 'string' && files.mayHave(path)),
       };
     }

@@ -17,13 +17,15 @@ export function withBuildTools(world: ShellWorld, { config }: Container): ShellW
     if (Object.hasOwn(accountTools, name) && (name.startsWith('add') || world.has?.(name))) return accountTools[name];
     const line = [name, ...argv.slice(1)].join(' ');
     if (!world.has?.(argv[0] ?? '')) return usual(argv);
-    if (/^go (build|install|mod|get)\b/.test(line) && !/^go install .*@/.test(line))
+    if (/^go (build|install|mod|get|env -w)\b/.test(line) && !/^go install .*@/.test(line))
       return goTool(imageFor(config), config.image);
     if (/^(pip3?|python[\d.]* -m pip) (.* )?install\b/.test(line)) return pip(usual(['pip', 'install']));
     if (/^apk (.* )?add .*\b(gcompat|libc6-compat)\b/.test(line)) install(world, { [GLIBC_LOADER]: '' });
     return usual(argv);
   };
-  return { ...world, find };
+  // No runtime would go on with a Node.js process here, so it runs to its end by itself.
+  const own = { find, driveNode: undefined };
+  return { ...world, ...own };
 }
 
 /** Source: pypa/pip src/pip/_internal/req/req_file.py */
@@ -31,8 +33,7 @@ const pip =
   (installs: Program | undefined): Program =>
   (argv, io) => {
     const file = option(argv, 'r', 'requirement');
-    if (file === undefined || io.world.readFile(io.path(file)) !== undefined || io.world.mayHave(io.path(file)))
-      return installs?.(argv, io) ?? 127;
+    if (file === undefined || io.world.readFile(io.path(file)) !== undefined) return installs?.(argv, io) ?? 127;
     io.err(`ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${file}'`);
     return 1;
   };

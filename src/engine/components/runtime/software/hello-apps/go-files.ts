@@ -20,7 +20,6 @@ export interface GoProgram {
 
 export const GLIBC_LOADER = '/lib64/ld-linux-x86-64.so.2';
 
-/** No program has a name that begins with a dash, so the shell takes it for no copy of one. */
 const HEADER = binaryText('-go');
 
 export const asBinary = (program: GoProgram): string => HEADER + JSON.stringify(program);

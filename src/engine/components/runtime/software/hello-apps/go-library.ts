@@ -227,7 +227,7 @@ function answer(handler: Value, method: string, path: string): Response {
   });
   const request = new Thing('request', {
     Method: method,
-    URL: new Thing('url', { Path: path }),
+    URL: new Thing('url', { Path: path, RawQuery: later('query') }),
     RequestURI: later('path'),
     Host: later('hostHeader'),
     RemoteAddr: later('client'),

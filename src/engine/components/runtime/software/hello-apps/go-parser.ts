@@ -104,9 +104,11 @@ export class GoParser extends Parser {
   }
 
   private imported(): Statement {
-    // A package without a name is imported for what it does at its start.
-    const name = this.peek() === '_' ? unread() : isName(this.peek()) ? this.take() : undefined;
+    const { line } = this.tokens[this.at] ?? unread();
+    const name = isName(this.peek()) ? this.take() : undefined;
     const path = this.take().slice(1, -1);
+    // A package without a name is imported for what it does at its start.
+    if (name === '_') return this.located(line, unread);
     return this.defining(name ?? path.replace(/.*\//, ''), () => this.packageAt(path));
   }
 

@@ -73,6 +73,10 @@ export abstract class Parser {
       this.at = start;
       this.skipStatement();
     }
+    return this.located(line, follow);
+  }
+
+  protected located(line: number, follow: Statement): Statement {
     return (scope) => {
       try {
         scope.reading.countStatement();
