@@ -8,15 +8,22 @@ import type { Pointer } from '../../../os/javascript/quickjs.ts';
 import { Digest } from './digest.ts';
 import { forEachChunk, usedEnd } from './heap.ts';
 import { ARRAY_CLASS, COLLECTED, COLLECTED_TYPE, NOT_A_VALUE, OBJECT, RUNTIME, SHAPE, STRING, TAG } from './layout.ts';
+import { textAt } from './values.ts';
 
 /** How a chunk is read. */
 const KIND = { words: 0, string: 1, collected: 2, object: 3, bytecode: 4, ignored: 5 } as const;
 /** Comes before a pointer in the hash, so that it differs from a number. */
 const POINTER = 0x7a5c3e1d;
 
+export interface Examined {
+  readonly fingerprint: string;
+  /** Those of the given texts that the process holds. */
+  readonly kept: ReadonlySet<string>;
+}
+
 /** Call it right after a collection. `root` is a value that only the host holds. */
-export function fingerprintOf(interpreter: Interpreter, root: Pointer): string {
-  return new Walk(interpreter).from(root);
+export function examine(interpreter: Interpreter, root: Pointer, texts: readonly string[]): Examined {
+  return new Walk(interpreter, texts).from(root);
 }
 
 /** All positions in this class are indices of words. */
@@ -32,9 +39,14 @@ class Walk {
   private readonly kinds: Uint8Array;
   private readonly places: Int32Array;
   private readonly queue: number[] = [];
+  private readonly texts: readonly string[];
+  private readonly lengths: ReadonlySet<number>;
+  private readonly kept = new Set<string>();
 
-  constructor(interpreter: Interpreter) {
+  constructor(interpreter: Interpreter, texts: readonly string[]) {
     const { words } = interpreter;
+    this.texts = texts;
+    this.lengths = new Set(texts.map(({ length }) => length));
     this.interpreter = interpreter;
     this.words = words;
     this.start = interpreter.heapStart >> 2;
@@ -48,7 +60,7 @@ class Walk {
     });
   }
 
-  from(root: Pointer): string {
+  from(root: Pointer): Examined {
     const { runtime, context } = this.interpreter;
     this.noteKinds(runtime >> 2);
     this.addAtoms(runtime >> 2);
@@ -56,7 +68,7 @@ class Walk {
     this.addValue(root >> 2);
     // The queue grows while it is walked.
     for (const chunk of this.queue) this.addChunk(chunk);
-    return this.digest.text;
+    return { fingerprint: this.digest.text, kept: this.kept };
   }
 
   private noteKinds(runtime: number): void {
@@ -96,6 +108,8 @@ class Walk {
     const { bytes } = this.interpreter;
     const size = length < 0 ? 2 * (length & 0x7fffffff) : length;
     const start = string + STRING.characters;
+    const text = this.lengths.has(length & 0x7fffffff) ? textAt(this.interpreter, 4 * string) : undefined;
+    if (text !== undefined && this.texts.includes(text)) this.kept.add(text);
     this.digest.add(length);
     for (let at = start; at < start + (size >> 2); at++) this.digest.add(this.word(at));
     for (let at = 4 * start + (size & ~3); at < 4 * start + size; at++) this.digest.add(bytes[at] as number);

@@ -26,6 +26,8 @@ const READS_OF_A_STILL_CLOCK = 10_000;
 
 export class Journal {
   readonly answers: Answer[] = [];
+  /** See fields.ts. */
+  readonly fieldsRead = new Set<string>();
   hasWritten = false;
   private readonly source: NodeSystem | readonly Answer[];
   private time: number | undefined;

@@ -6,8 +6,9 @@
  * Taking a fingerprint costs as much as dozens of requests. A process pays for it with credit, which it earns quickly
  * while known answers save work, and slowly otherwise.
  */
-import type { NodeSystem } from '../protocol.ts';
+import type { NodeInput, NodeSystem } from '../protocol.ts';
 import { digestOf } from './digest.ts';
+import { agreeWith, fieldsOf, keyOf } from './fields.ts';
 import { areRepeatable, stillHold } from './journal.ts';
 import {
   type Answer,
@@ -27,11 +28,14 @@ const CREDIT_TO_BEGIN = 3 * CREDIT.perFingerprint;
 const MOST_ANSWERS = 48;
 const MOST_CHARACTERS = 1_500_000;
 
-export function findKnown(memory: NodeMemory, input: string, system: NodeSystem): KnownAnswer | undefined {
+export function findKnown(memory: NodeMemory, input: NodeInput, system: NodeSystem): KnownAnswer | undefined {
   const { fingerprint } = lastPointOf(memory);
   if (fingerprint === undefined) return undefined;
+  const key = keyOf(input);
+  const fields = fieldsOf(input);
   return memory.known.findLast(
-    ({ from, entry }) => from === fingerprint && entry.input === input && stillHold(entry.answers, system),
+    (one) =>
+      one.from === fingerprint && one.key === key && agreeWith(one.fields, fields) && stillHold(one.entry.answers, system),
   );
 }
 
@@ -41,13 +45,15 @@ export function isWorthAFingerprint(memory: NodeMemory, answers: readonly Answer
   return memory.credit >= needed && areRepeatable(answers);
 }
 
-/** Adds what the entry has done, in place of what the same input did before a file changed. */
-export function withKnown(memory: NodeMemory, entry: Recording, output: object): readonly KnownAnswer[] {
+/** Adds what an input has done, in place of what it did before a file changed. */
+export function withKnown(memory: NodeMemory, answer: Omit<KnownAnswer, 'from'>): readonly KnownAnswer[] {
   const from = lastPointOf(memory).fingerprint;
-  if (from === undefined || entry.fingerprint === undefined) return memory.known;
-  const others = memory.known.filter((one) => one.from !== from || one.entry.input !== entry.input);
-  const added = { from, entry, output: JSON.stringify(output) };
-  const lengthOf = (one: KnownAnswer): number => sizeOf(one.entry) + one.output.length;
+  if (from === undefined) return memory.known;
+  const added = { from, ...answer };
+  const others = memory.known.filter(
+    (one) => one.from !== from || one.key !== added.key || !agreeWith(one.fields, added.fields),
+  );
+  const lengthOf = (one: KnownAnswer): number => one.key.length + sizeOf(one.entry) + one.output.length;
   if (lengthOf(added) > MOST_CHARACTERS) return others;
   const known = [...others, added].slice(-MOST_ANSWERS);
   while (known.reduce((sum, one) => sum + lengthOf(one), 0) > MOST_CHARACTERS) known.shift();

@@ -2,12 +2,13 @@
 import type { NodeInput, NodeOutput, NodeSystem } from '../protocol.ts';
 import { digestOf } from './digest.ts';
 import { DRIVER } from './driver.ts';
+import { fieldsOf, fieldsThatMatter, keyOf } from './fields.ts';
 import { Journal } from './journal.ts';
 import { CREDIT, findKnown, isWorthAFingerprint, withEntry, withKnown } from './known.ts';
-import { type Entry, lastPointOf, type NodeMemory, sizeOf } from './memory.ts';
+import { type Entry, lastPointOf, type NodeMemory, type Recording, sizeOf } from './memory.ts';
 import { NO_OUTPUT } from './output.ts';
 import { pagesOf } from './pages.ts';
-import type { Guest, Ran } from './runner.ts';
+import type { Guest, Ran, Runner } from './runner.ts';
 import { Swapper } from './swapper.ts';
 
 export interface Advanced {
@@ -15,6 +16,14 @@ export interface Advanced {
   readonly output: NodeOutput;
   /** The interpreter's work. A known answer takes none. */
   readonly steps: number;
+}
+
+/** An input that the interpreter has just run. */
+interface Run extends Ran {
+  readonly input: NodeInput;
+  /** The input as JSON. */
+  readonly text: string;
+  readonly journal: Journal;
 }
 
 /** A tail becomes pages when it reaches any of these, which bound the time of a replay and the size of a snapshot. */
@@ -41,22 +50,20 @@ export class Machine {
   }
 
   advance(memory: NodeMemory | undefined, input: NodeInput, system: NodeSystem): Advanced {
-    const text = JSON.stringify(input);
-    if (memory === undefined) return this.start(text, system);
+    if (memory === undefined) return this.start(input, system);
     if (memory.exitCode !== undefined) return { memory, output: { ...NO_OUTPUT, exitCode: memory.exitCode }, steps: 0 };
-    const known = findKnown(memory, text, system);
+    const known = findKnown(memory, input, system);
     if (known) {
       const tail = withEntry(memory, known.entry);
       const credit = Math.min(CREDIT.most, memory.credit + CREDIT.perKnownAnswer);
       const isSame = tail === memory.tail && credit === memory.credit;
       return { memory: isSame ? memory : { ...memory, tail, credit }, output: JSON.parse(known.output), steps: 0 };
     }
-    const journal = new Journal(system);
-    return this.after(memory, text, journal, this.load(memory).runner.run(text, journal));
+    return this.after(memory, this.run(memory, input, new Journal(system)));
   }
 
   /** Replicas and later versions of an app share the base with its packages, which only running it can name. */
-  private start(input: string, system: NodeSystem): Advanced {
+  private start(input: NodeInput, system: NodeSystem): Advanced {
     for (let packages: readonly string[] = []; ; ) {
       const origin = { id: digestOf(this.build, ...packages), bytes: 0 };
       const memory = { build: this.build, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
@@ -66,7 +73,7 @@ export class Machine {
           throw new PackageWanted(id);
       };
       try {
-        return this.after(memory, input, journal, this.load(memory).runner.run(input, journal, onPackage));
+        return this.after(memory, this.run(memory, input, journal, onPackage));
       } catch (error) {
         if (!(error instanceof PackageWanted)) throw error;
         packages = [...packages, error.message];
@@ -74,14 +81,16 @@ export class Machine {
     }
   }
 
-  private load(memory: NodeMemory): Swapper {
+  private run(memory: NodeMemory, input: NodeInput, journal: Journal, onPackage?: (id: string) => void): Run {
+    const text = JSON.stringify(input);
     this.swapper ??= new Swapper(this.guest);
     this.swapper.load(memory);
-    return this.swapper;
+    return { input, text, journal, ...this.swapper.runner.run(text, journal, onPackage) };
   }
 
   /** The value of the process in the interpreter, which has just run an input. */
-  private after(before: NodeMemory, input: string, { answers }: Journal, { output, steps }: Ran): Advanced {
+  private after(before: NodeMemory, run: Run): Advanced {
+    const { journal, output, steps } = run;
     const { exitCode } = output;
     if (exitCode !== undefined) {
       const memory = { ...before, origin: { id: '', bytes: 0 }, tail: [], known: [], exitCode };
@@ -90,24 +99,38 @@ export class Machine {
     const swapper = this.swapper as Swapper;
     const { runner } = swapper;
     const hasStarted = before.tail.length > 0 || before.origin.pages !== undefined;
-    const isExamined = hasStarted && isWorthAFingerprint(before, answers);
-    if (isExamined) runner.tidy();
-    const entry = {
-      input,
-      answers,
-      steps,
-      bytes: runner.usedBytes,
-      ...(isExamined && { fingerprint: runner.fingerprint() }),
-    };
-    const tail = withEntry(before, entry);
-    const credit = Math.min(CREDIT.most, before.credit + (isExamined ? -CREDIT.perFingerprint : CREDIT.perRun));
-    const memory = { ...before, tail, known: withKnown(before, entry, output), credit };
+    const isExamined = hasStarted && isWorthAFingerprint(before, journal.answers);
+    const memory = (isExamined ? examined : recorded)(before, runner, run);
     // A process that is back in an earlier state continues from that one's memory, and not from the interpreter's.
-    if (tail.length <= before.tail.length) return { memory, output, steps };
-    const renewed = isLong(tail) ? renew(memory, swapper) : memory;
+    if (memory.tail.length <= before.tail.length) return { memory, output, steps };
+    const renewed = isLong(memory.tail) ? renew(memory, swapper) : memory;
     swapper.hold(lastPointOf(renewed).id);
     return { memory: renewed, output, steps };
   }
+}
+
+function recordingOf({ text, journal, steps }: Run, runner: Runner): Recording {
+  return { input: text, answers: journal.answers, steps, bytes: runner.usedBytes };
+}
+
+function recorded(before: NodeMemory, runner: Runner, run: Run): NodeMemory {
+  const credit = Math.min(CREDIT.most, before.credit + CREDIT.perRun);
+  return { ...before, tail: withEntry(before, recordingOf(run, runner)), credit };
+}
+
+/** Also takes a fingerprint, and learns the answer if the state before had one too. */
+function examined(before: NodeMemory, runner: Runner, run: Run): NodeMemory {
+  const all = fieldsOf(run.input);
+  runner.tidy();
+  const { fingerprint, kept } = runner.examine(Object.values(all));
+  const entry = { ...recordingOf(run, runner), fingerprint };
+  const fields = fieldsThatMatter(all, run.journal.fieldsRead, kept);
+  return {
+    ...before,
+    tail: withEntry(before, entry),
+    known: withKnown(before, { key: keyOf(run.input), fields, entry, output: JSON.stringify(run.output) }),
+    credit: before.credit - CREDIT.perFingerprint,
+  };
 }
 
 function isLong(tail: readonly Entry[]): boolean {

@@ -1,4 +1,5 @@
 /** A Node.js process as a value. Nothing in it is ever changed, so forks share it. */
+import type { Fields } from './fields.ts';
 import type { Pages } from './pages.ts';
 
 export interface NodeMemory {
@@ -49,6 +50,9 @@ export type Argument = string | number;
 export interface KnownAnswer {
   /** The fingerprint before it. */
   readonly from: string;
+  readonly key: string;
+  /** Those that matter. */
+  readonly fields: Fields;
   readonly entry: Recording;
   /** As JSON. */
   readonly output: string;

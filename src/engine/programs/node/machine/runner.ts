@@ -5,7 +5,7 @@ import { Interpreter, type MemoryImage, Stop } from '../../../os/javascript/inte
 import type { Pointer } from '../../../os/javascript/quickjs.ts';
 import type { NodeOutput } from '../protocol.ts';
 import { COMMAND, DRIVER } from './driver.ts';
-import { fingerprintOf } from './fingerprint.ts';
+import { type Examined, examine } from './fingerprint.ts';
 import { allocatedBytes, clearFreeChunks, collectGarbage, takeOverAllocation, usedEnd } from './heap.ts';
 import { Journal } from './journal.ts';
 import { RUNTIME, TAG } from './layout.ts';
@@ -93,8 +93,8 @@ export class Runner extends Interpreter {
   }
 
   /** Only right after `tidy`. */
-  fingerprint(): string {
-    return fingerprintOf(this, this.driver);
+  examine(texts: readonly string[]): Examined {
+    return examine(this, this.driver, texts);
   }
 
   get usedBytes(): number {
@@ -143,6 +143,7 @@ export class Runner extends Interpreter {
   private answer(name: string, args: readonly Argument[]): string | undefined | Error {
     const { guest, journal } = this;
     if (Journal.knows(name)) return journal ? journal.call(name, args) : WITHOUT_SYSTEM[name];
+    if (name === 'reads') return void journal?.fieldsRead.add(String(args[0]));
     if (name === 'package') this.onPackage?.(String(args[0]));
     try {
       if (name === 'package') return guest.packageSource(String(args[0]));

@@ -36,14 +36,18 @@ export function lengthOf({ words }: Interpreter, value: Pointer): number {
 
 /** A string, or `undefined` for any other value. */
 export function readString(interpreter: Interpreter, value: Pointer): string | undefined {
-  const { words, bytes } = interpreter;
+  const { words } = interpreter;
   const string = words[value / 4] as number;
   const tag = words[value / 4 + 1];
   if (tag === TAG.rope)
     return `${readString(interpreter, string + 4 * ROPE.left)}${readString(interpreter, string + 4 * ROPE.right)}`;
-  if (tag !== TAG.string) return undefined;
-  const isWide = (words[string / 4 + STRING.length] as number) < 0;
-  const characters = charactersOf(bytes, string, lengthOf(interpreter, value), isWide);
+  return tag === TAG.string ? textAt(interpreter, string) : undefined;
+}
+
+/** `string` points at the string itself, and not at a value. */
+export function textAt({ words, bytes }: Interpreter, string: Pointer): string {
+  const length = words[string / 4 + STRING.length] as number;
+  const characters = charactersOf(bytes, string, length & 0x7fffffff, length < 0);
   let text = '';
   for (let start = 0; start < characters.length; start += CHUNK)
     text += Reflect.apply(String.fromCharCode, null, characters.subarray(start, start + CHUNK));
