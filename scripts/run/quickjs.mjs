@@ -55,7 +55,7 @@ const withFixedMemory = (interpreter) =>
     .replace(/function ya\(za\)\{.*?return ua\}/, 'function ya(){}')
     .replace(/var (\w+=(?:new \w+Array\(\w\)|Math\.\w+|e\(\[))/g, 'const $1');
 
-/** So many counted calls, and the others between them, fit on the smallest stack of a worker. */
+/** So many counted calls, and the others between them, fit on a worker's stack. Chromium's holds about 770. */
 const MOST_DEPTH = 400;
 
 /** Counts the calls of enough functions that every recursion passes one. `table` has those that are called by pointer. */

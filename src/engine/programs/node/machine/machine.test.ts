@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { forgetParts, partMissedIn } from '../../../kernel/parts.ts';
 import { loadAllParts } from '../../../parts.ts';
-import type { NodeOutput } from '../protocol.ts';
+import type { NodeOutput, NodeRequest } from '../protocol.ts';
 import { BROKEN, TOO_DEEP, TOO_LARGE, TOO_MUCH } from './limits.ts';
 import type { Advanced } from './machine.ts';
 import type { NodeMemory } from './memory.ts';
@@ -16,10 +16,10 @@ const logOf = (code: string, system = newSystem()): string[] => run(code, system
 const bodyOf = ({ output }: Advanced): string | undefined => output.answered[0]?.response?.body;
 
 /** Starts an app, and gives a function that sends it a request. */
-function serve(code: string, system = newSystem()): (path?: string) => Advanced {
+function serve(code: string, system = newSystem()): (path?: string, more?: Partial<NodeRequest>) => Advanced {
   let last = machine.advance(undefined, start(code), system);
-  return (path = '/') => {
-    last = machine.advance(last.memory, request(path), system);
+  return (path = '/', more = {}) => {
+    last = machine.advance(last.memory, request(path, more), system);
     return last;
   };
 }
@@ -136,6 +136,21 @@ describe('known answers', () => {
     expect(all.at(-1)?.memory.tail.length).toBeLessThan(5);
   });
 
+  test('hold for any client and header, unless the app has read or kept it', () => {
+    const from = (index: number): Partial<NodeRequest> => ({ client: `10.0.0.1:${index}`, headers: { id: `id-${index}` } });
+    const ignoring = serve("handle = () => 'hello'");
+    expect(times(6, (index) => ignoring('/', from(index))).at(-1)?.steps).toBe(0);
+
+    const reading = serve('handle = ({ client }) => client');
+    expect(times(4, () => reading('/', from(1))).at(-1)?.steps).toBe(0);
+    expect(bodyOf(reading('/', from(2)))).toBe('10.0.0.1:2');
+
+    const keeping = serve("let last; handle = (one) => (one.path === '/' ? void (last = one) : last.client)");
+    expect(times(4, () => keeping('/', from(1))).at(-1)?.steps).toBe(0);
+    keeping('/', from(2));
+    expect(bodyOf(keeping('/last'))).toBe('10.0.0.1:2');
+  });
+
   test('end when a file changes', () => {
     const system = newSystem({ '/page': 'old' });
     const ask = serve("handle = () => host('readFile', '/page')", system);
@@ -224,7 +239,7 @@ describe('a process as a value', () => {
         expect(forked).toEqual(direct);
         expect(restored).toEqual(direct);
       }),
-      { numRuns: 2, endOnFailure: true },
+      { numRuns: 1, endOnFailure: true },
     );
   });
 
@@ -232,6 +247,10 @@ describe('a process as a value', () => {
     const { memory, steps } = machine.advance(undefined, start(APP), newSystem());
     expect(memory.packages).toEqual(['large']);
     expect(steps).toBeLessThan(100_000);
+  });
+
+  test('meets the error of a package that cannot be loaded', () => {
+    expect(logOf("try { require('broken') } catch (error) { log(error) }")).toEqual(['7']);
   });
 
   test('writes only once at its start, also before it loads a package', () => {

@@ -79,10 +79,17 @@ export class Runner extends Interpreter {
     }
   }
 
-  preload(id: string): void {
+  /** If this fails, the memory is of no use, and each process loads the package itself and meets the error there. */
+  preload(id: string): boolean {
     this.begin(undefined, undefined);
-    this.drop(this.command(COMMAND.preload, newString(this, id)));
-    this.runJobs();
+    try {
+      this.drop(this.command(COMMAND.preload, newString(this, id)));
+      this.runJobs();
+      return true;
+    } catch (error) {
+      if (error instanceof Stop) return false;
+      throw error;
+    }
   }
 
   /** Collects garbage and clears free memory. */

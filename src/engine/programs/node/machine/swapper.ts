@@ -64,9 +64,9 @@ export class Swapper {
     let base = this.bases.get(key);
     if (base === undefined) {
       const before = copyOf(this.runner.view());
-      this.runner.restoreMemory(this.baseOf(packages.slice(0, -1)));
-      this.runner.preload(last);
-      base = this.tidyCopy();
+      const smaller = this.baseOf(packages.slice(0, -1));
+      this.runner.restoreMemory(smaller);
+      base = this.runner.preload(last) ? this.tidyCopy() : smaller;
       this.runner.restoreMemory(before);
     }
     this.bases.delete(key);

@@ -16,7 +16,8 @@ const LAYER = `(() => {
   globalThis.__node = {
     preload,
     take(json) {
-      const input = JSON.parse(json);
+      const { client, ...input } = JSON.parse(json);
+      Object.defineProperty(input, 'client', { get: () => (host('reads', 'client'), client) });
       task = input.is === 'start' ? () => (0, eval)(input.args[0]) : () => {
         answered.push({ id: input.id, response: { status: 200, headers: {}, body: String(handle(input)) } });
       };
@@ -46,6 +47,7 @@ export const newMachine = (layer = LAYER): Machine =>
       },
     },
     packageSource: (id) => {
+      if (id === 'broken') return 'throw 7';
       if (id === 'in-a-part') part('jq');
       return `({ id: '${id}', table: Array.from({ length: 20000 }, (_, index) => ({ index })) })`;
     },
