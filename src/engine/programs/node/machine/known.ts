@@ -35,7 +35,10 @@ export function findKnown(memory: NodeMemory, input: NodeInput, system: NodeSyst
   const fields = fieldsOf(input);
   return memory.known.findLast(
     (one) =>
-      one.from === fingerprint && one.key === key && agreeWith(one.fields, fields) && stillHold(one.entry.answers, system),
+      one.from === fingerprint &&
+      one.key === key &&
+      agreeWith(one.fields, fields) &&
+      stillHold(one.entry.answers, system),
   );
 }
 

@@ -137,7 +137,10 @@ describe('known answers', () => {
   });
 
   test('hold for any client and header, unless the app has read or kept it', () => {
-    const from = (index: number): Partial<NodeRequest> => ({ client: `10.0.0.1:${index}`, headers: { id: `id-${index}` } });
+    const from = (index: number): Partial<NodeRequest> => ({
+      client: `10.0.0.1:${index}`,
+      headers: { id: `id-${index}` },
+    });
     const ignoring = serve("handle = () => 'hello'");
     expect(times(6, (index) => ignoring('/', from(index))).at(-1)?.steps).toBe(0);
 
