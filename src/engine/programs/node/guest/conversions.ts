@@ -18,7 +18,6 @@ export const CONVERSIONS: Record<string, (...args: string[]) => string> = {
   fromBase64: (signs) => listOf(base64Bytes(signs.replace(/=.*/s, '').replaceAll('-', '+').replaceAll('_', '/'))),
   hexToBase64: (hex) => encodeBase64(fromUtf8(hexToBytes(hex))),
   jsonProblem,
-  reads: () => '',
   /** In hexadecimal. With a key it is an HMAC. It is empty if there is no such algorithm. */
   digest(algorithm, text, key?: string) {
     const hash = Object.hasOwn(HASHES, algorithm) ? HASHES[algorithm] : undefined;

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { request } from 'node:http';
+import { Agent, request } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -51,16 +51,18 @@ async function runReal(app: App, cwd: string, port: number): Promise<Result> {
   return result;
 }
 
+/** Closing a connection would race with the end of the app's streams. They all end with the app. */
+const agent = new Agent({ keepAlive: true });
+
 function ask({ body, ...options }: Request, port: number): Promise<NodeResponse | undefined> {
   return new Promise((resolve) => {
-    const sent = request({ ...options, host: '127.0.0.1', port, agent: false }, async (response) => {
+    const sent = request({ ...options, host: '127.0.0.1', port, agent }, async (response) => {
       const { statusCode: status = 0, rawHeaders: raw } = response;
       const names = raw.filter((name, index) => index % 2 === 0 && name !== 'Date');
       const headers = Object.fromEntries(
         names.map((name) => [name, [response.headers[name.toLowerCase()]].flat().join(', ')]),
       );
       resolve({ status, headers, body: fromUtf8(Buffer.concat(await response.toArray())) });
-      sent.destroy();
     });
     sent.on('error', () => resolve(undefined)).end(Buffer.from(body));
   });

@@ -42,6 +42,10 @@ function messageFor(message: string, frame: Frame | undefined): string {
     if (object === undefined) return 'Cannot convert undefined or null to object';
     return `Cannot destructure property '${property}' of '${object}' as it is undefined.`;
   }
+  const name = /^'(require|module|exports|__filename|__dirname)' is not defined$/.exec(message)?.[1];
+  // From Node's lib/internal/modules/esm/module_job.js.
+  if (name !== undefined && frame?.script.path.startsWith('file:'))
+    return `${name} is not defined in ES module scope${name === 'require' ? ', you can use import instead' : ''}`;
   const known = MESSAGES.find(([pattern]) => pattern.test(message));
   return known ? message.replace(...known) : message;
 }

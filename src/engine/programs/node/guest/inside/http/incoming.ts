@@ -14,6 +14,7 @@ export class Socket extends EventEmitter {
   readable = true;
   writable = true;
   destroyed = false;
+  server: { readonly keepAliveTimeout: number } | undefined = undefined;
   localAddress: string | undefined = undefined;
   localPort: number | undefined = undefined;
   readonly #peer: Peer;

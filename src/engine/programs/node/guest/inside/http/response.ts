@@ -52,7 +52,9 @@ export class ServerResponse extends OutgoingMessage {
     if (!this.hasHeader('connection')) {
       const closes = this.req.headers.connection === 'close';
       headers.Connection = closes ? 'close' : 'keep-alive';
-      if (!closes && !this.hasHeader('keep-alive')) headers['Keep-Alive'] = 'timeout=5';
+      const timeoutMs = this.socket.server?.keepAliveTimeout;
+      if (!closes && timeoutMs && !this.hasHeader('keep-alive'))
+        headers['Keep-Alive'] = `timeout=${Math.floor(timeoutMs / 1000)}`;
     }
     if (hasBody && !this.hasHeader('content-length') && !this.hasHeader('transfer-encoding')) {
       if (isWhole) headers['Content-Length'] = String(byteLength(body));

@@ -165,6 +165,7 @@ export function receive(request: NodeRequest): void {
   });
   socket.localAddress = prefix + (isLoopback(binding.address) ? binding.address : started.address);
   socket.localPort = port;
+  socket.server = server;
   const req = new IncomingMessage(socket, new Proxy(request.headers, NOTING_READS), request.body);
   req.method = request.method;
   req.url = request.path;
