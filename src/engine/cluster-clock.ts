@@ -13,6 +13,7 @@ import { SharedWatches } from './inputs/shared-watches/groups.ts';
 import type { InputState } from './inputs/state.ts';
 import { isForBenchmark } from './inputs/users/request.ts';
 import { RequestRunner } from './inputs/users/request-runner.ts';
+import { takeLateAnswer } from './inputs/users/serving.ts';
 import { newUsersState } from './inputs/users/state.ts';
 import { talliesOf } from './inputs/users/tallies.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -243,6 +244,7 @@ export class ClusterClock extends ClusterQueries {
     followGroupChange(this.kernel, message);
     if (isForBenchmark(message)) this.requestRunner().takeResponse(message.body);
     if (type === 'connect' && !this.calls.leaves(message)) this.requestRunner().take(message as MessageOf<'connect'>);
+    if (type === 'lateAnswer') takeLateAnswer(this.requestRunner(), body);
     if (type === 'machineRequest') this.answerMachineRequest(message, body.host ?? hostOf(message.to));
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else if (type === 'machineNews' && body.instance) this.followCloud(body.instance);

@@ -22,6 +22,7 @@ import javascript from './parts/javascript.ts';
 import jq from './parts/jq.ts';
 import kustomize from './parts/kustomize.ts';
 import localClusters from './parts/local-clusters.ts';
+import node from './parts/node.ts';
 import nodeFiles from './parts/node-files.ts';
 import npmExpress4 from './parts/npm-express-4.ts';
 import npmExpress5 from './parts/npm-express-5.ts';
@@ -72,6 +73,7 @@ export const PARTS: Parts = {
   jq,
   kustomize,
   'local-clusters': localClusters,
+  node,
   'node-files': nodeFiles,
   'npm-express-4': npmExpress4,
   'npm-express-5': npmExpress5,

@@ -258,6 +258,9 @@ export interface CauseFacts {
   'policy-ports': { service: string; allowed: string; ports: string };
   'policy-peers': { isIngress: boolean; peers: string };
   'policy-idle': { policy: string; selector: string };
+  'file-not-in-image': { image: string; path: string; elsewhere?: string };
+  'package-not-installed': { image: string; name: string };
+  'limit-of-orrery': object;
   'runs-command': { command: string };
   'meant-as-sidecar': object;
   'job-deadline': { seconds: number };

@@ -64,6 +64,7 @@ export class EventLoop {
       return (
         isStopped ||
         type === 'connect' ||
+        type === 'lateAnswer' ||
         type === 'machineRequest' ||
         type === 'machineNews' ||
         isForBenchmark(message)

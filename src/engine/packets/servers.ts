@@ -3,6 +3,7 @@ import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
 import type { HttpAnswer } from '../components/runtime/http-answers.ts';
+import { NODE } from '../components/runtime/image-programs.ts';
 import { appendLog, lastLineOf } from '../components/runtime/logs.ts';
 import { containersAt, requestOf } from '../components/runtime/network.ts';
 import { listenerOf, serving } from '../components/runtime/processes.ts';
@@ -118,11 +119,13 @@ export function withOomKill<Lost extends { machine: string; address: string }>(k
 
 const WEB_PORTS = new Set([80, 443]);
 
-/** Whether that process is the proxy of an Ingress controller or a Gateway, on this port. */
-export function isProxy(kernel: Kernel, machine: string, server: string, port: number): boolean {
+/** Whether that process decides whom it calls: a Node.js app, or on this port the proxy of an Ingress or a Gateway. */
+export function makesOwnCalls(kernel: Kernel, machine: string, server: string, port: number): boolean {
   const { runtime } = networkOf(kernel, machine);
   const container = runtime?.containers.get(idOf(server));
-  return runtime !== undefined && container !== undefined && proxyConfigOf(runtime, container, port) !== undefined;
+  if (runtime === undefined || container === undefined) return false;
+  if (container.apps && serving(container, port, kernel.now, true)?.program.answeredBy === NODE) return true;
+  return proxyConfigOf(runtime, container, port) !== undefined;
 }
 
 /** The hash of that process's container, and whether it is known to have no TLS on the port. */
@@ -173,6 +176,7 @@ export function answerOf(
     resumeProbesOn(kernel, machine, row.podUid);
   afterWork(kernel, machine);
   if (answer.resumesAfterMs !== undefined) setTimer(kernel, machine, `run/${id}`, answer.resumesAfterMs, false);
+  if (answer.wakesApps) setTimer(kernel, machine, `app/${id}`, 0, true);
   return answer;
 }
 

@@ -413,9 +413,13 @@ export function catalogueImage(name: string): Image | undefined {
     ? 'agnhost'
     : OF_WORKSHOPS.test(name) && 'workshop-images';
   const rows = owner ? part(owner).images : ROWS;
+  if (name.startsWith('gcr.io/distroless/nodejs')) return make(name, DISTROLESS_NODE, true);
   const row = Object.hasOwn(rows, name) ? rows[name] : toolboxRow(name);
   return row && make(name, owner ? row : announced(name, row), true);
 }
+
+/** Source: GoogleContainerTools/distroless nodejs/ */
+const DISTROLESS_NODE: Row = { sizeMB: 52, hasShell: false, entrypoint: ['/nodejs/bin/node'], tools: ['node'] };
 
 /** A server of which the catalogue knows only the ports is a stand-in, and its log begins by saying so. */
 function announced(name: string, row: Row): Row {

@@ -277,7 +277,7 @@ function runUntilWait(state: ContainerdState, row: Container, env: Env, answer?:
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
 export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
-  const { shell, wait, input: _input, processes: _processes, stopping = [], ...rest } = row;
+  const { shell, wait, input: _input, processes: _processes, apps, stopping = [], ...rest } = row;
   if (shell?.partial) appendLog(state, row.id, env.wallNow, [shell.partial]);
   if (shell?.partial || (wait?.for === 'exit' && wait.lacksLineEnd)) rest.lacksLineEnd = true;
   const done: Container = {
@@ -292,6 +292,7 @@ export function finish(state: ContainerdState, row: Container, exitCode: number,
   if (stopping.length === 0 || state.forDisplay) recordUse(state, row, done, env.now);
   const effects: Effect[] = ['run', 'end', 'leak', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
   effects.push(...stopComponent(state, row), ...endExecs(state, row.id));
+  if (apps) effects.push(...part('node').hangUp(state, row, env));
   // The event first: who stopped it knows how it ended when the call returns.
   effects.push(
     ...containerEvent(state, done, 'CONTAINER_STOPPED_EVENT'),

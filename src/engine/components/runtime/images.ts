@@ -10,7 +10,7 @@ import { clusterImage } from './cluster-images.ts';
 import { SHOP_VERSIONS } from './course-images.ts';
 import { type Image, make, type Row, UNKNOWN_IMAGE } from './image.ts';
 import { canonicalName, type ImageReference, parseImageReference } from './image-reference.ts';
-import { postgresOf } from './official-images.ts';
+import { nodeOf, postgresOf } from './official-images.ts';
 import { canBeRepository, canBeTag, isKnownRepository, seemsInvented } from './registry.ts';
 import { OLD_ECHO } from './routes.ts';
 
@@ -36,6 +36,7 @@ export function imageOf(reference: ImageReference): Image {
     if (name.endsWith('/echoserver') && /^1\.[0-4]$/.test(tag)) return { ...image, routes: OLD_ECHO, logs: [] };
     const system = image.system && tag.includes('alpine') ? 'alpine' : image.system;
     const tagged = { ...image, system, version: versionOf(image, tag) } as const;
+    if (name === 'node') return nodeOf({ ...tagged, version: versionOf(image, tag.replace(/^lts/, '24')) }, tag);
     return name === 'postgres' ? postgresOf(tagged) : tagged;
   });
 }

@@ -20,6 +20,7 @@ import { noteAssumption } from './logs.ts';
 import { askNetwork } from './network.ts';
 import { listenerOf, serving, statedPortsOf } from './processes.ts';
 import { receive } from './receive.ts';
+import { wakeApps } from './scripts.ts';
 import { isLoopback } from './software/behaviour.ts';
 import type { Ask, Asker, Container, ContainerdState } from './state.ts';
 import { addressOf, NODE_DNS } from './system-files.ts';
@@ -104,11 +105,16 @@ export function answerKubelet(
     const timeoutMs = Math.min(forward.timeoutMs ?? Infinity, leftMs);
     return askNetwork(state, row, timeoutMs === Infinity ? forward : { ...forward, timeoutMs }, asker, env);
   }
+  if (answer.answerLater) {
+    answer.answerLater({ ask: state.nextId });
+    return [...later(state, asker, Math.min(leftMs, patienceOf(questionOf(asker)).patienceMs)), wakeApps(row)];
+  }
   const afterMs = waitMs + delayMs;
   const effects =
     afterMs === 0
       ? end(state, row, asker, { status, text: body, ...(headers && { headers }) }, env)
       : later(state, asker, Math.min(afterMs, leftMs), { status, body, ...(headers && { headers }) });
+  if (answer.wakesApps) effects.push(wakeApps(row));
   if (resumesAfterMs !== undefined) effects.unshift(timer(`run/${row.id}`, resumesAfterMs, { periodic: false }));
   return effects;
 }

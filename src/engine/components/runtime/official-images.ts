@@ -47,6 +47,15 @@ CustomLog /proc/self/fd/1 common
 // A shell without a terminal reads end-of-file and exits 0 at once, as it really does.
 export const SHELL_ONLY: Row = { sizeMB: 3.6, cmd: ['sh'], memoryMiB: 1, cpuMillis: 0, startMs: 20, onTerm: undefined };
 
+/** Only the full image has the tools of buildpack-deps. */
+export function nodeOf(image: Image, tag: string): Image {
+  const more = /slim|alpine/.test(tag)
+    ? []
+    : 'curl wget git ssh openssl python3 make gcc g++ ps pgrep pkill top free unzip'.split(' ');
+  const version = `${image.version}.0.0`.split('.', 3).join('.');
+  return { ...image, tools: [...image.tools, ...more], env: { NODE_VERSION: version, YARN_VERSION: '1.22.22' } };
+}
+
 /** Since version 18 the data has a directory for each major version, and on Alpine the account has another number. */
 export function postgresOf(image: Image): Image {
   const major = Number.parseInt(image.version ?? '', 10);
@@ -257,9 +266,18 @@ export const OFFICIAL_IMAGES: Record<string, Row> = {
   node: {
     ...SHELL_ONLY,
     sizeMB: 390,
+    system: 'debian',
+    entrypoint: ['docker-entrypoint.sh'],
     cmd: ['node'],
-    tools: ['node'],
-    versions: '16.20 18.20 20.19 22.21 24.11 25.2',
+    tools: ['node', 'nodejs', 'npm', 'npx', 'yarn', 'corepack'],
+    accounts: { node: 1000 },
+    // As in nodejs/docker-node, whatever is not a command goes to Node.js.
+    files: {
+      '/home/node/': '',
+      '/usr/local/bin/docker-entrypoint.sh':
+        '#!/bin/sh\ncase "$1" in -* | *.js | *.[cm]js) ;; *) command -v "$1" >/dev/null && exec "$@" ;; esac\nexec node "$@"\n',
+    },
+    versions: '16.20.2 18.20.8 20.19.6 22.21.1 24.11.1 25.2.1',
     memoryMiB: 40,
   },
   // Their prompts end without a terminal, as a shell does.

@@ -10,7 +10,7 @@ import { baseName } from '../../os/shell/tools/io.ts';
 import { interpreterOf, scriptFile } from '../../os/shell/tools/sh.ts';
 import { filesOf, isFromImage, keyOnDisk } from './files.ts';
 import { canHave, isNamesake, isOfAnotherType, isOwn, isUtility } from './image-content.ts';
-import { codeFor } from './image-programs.ts';
+import { codeFor, isInstalledNode } from './image-programs.ts';
 import { imageFor, softwareName, versionOf } from './images.ts';
 import { neighboursOf, programsOf, statedPortsOf } from './processes.ts';
 import {
@@ -193,7 +193,8 @@ export function softwareOf(state: ContainerdState, container: Container, launch:
   const name = baseName(launch.argv[0] ?? '');
   const app = helloApp(launch, name);
   if (!app && isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
-  if (codeFor(launch.image, name) || /^etcd(ctl|utl)$/.test(name)) return undefined;
+  if (codeFor(launch.image, name) || isInstalledNode(launch.image, name) || /^etcd(ctl|utl)$/.test(name))
+    return undefined;
   const from = (table: Behaviours): Behaviour | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
   // An image without a shell has no tool of that name: `whoami` is a web server there.

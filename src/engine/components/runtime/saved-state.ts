@@ -139,7 +139,7 @@ export function saveContainerd(state: ContainerdState): ContainerdDisk {
 export function forgetProcesses(state: ContainerdState, now: number): void {
   for (const [key, row] of [...state.containers.entries()]) {
     if (row.state === 'EXITED') continue;
-    const { shell: _shell, wait: _wait, processes: _processes, stopping: _stopping, ...rest } = row;
+    const { shell: _shell, wait: _wait, processes: _processes, apps: _apps, stopping: _stopping, ...rest } = row;
     state.containers.set(key, { ...rest, state: 'EXITED', exitCode: 255, reason: 'Unknown', finishedAt: now });
   }
   for (const [key, row] of [...state.sandboxes.entries()])

@@ -34,6 +34,9 @@ export function waitTimer(key: string, wait: ShellWait & { for: 'time' }, waits:
   return timer(key, afterMs, { periodic: waits > WAITS_THAT_MATTER || afterMs > LONG_WAIT_MS });
 }
 
+/** Has the container's Node.js processes send their calls and set their timers. */
+export const wakeApps = ({ id }: Container): Effect => timer(`app/${id}`, 0);
+
 /** Runs a script until it waits or ends, and accounts for the memory and the disk that it takes. */
 export function runScript(
   context: ScriptContext,
@@ -46,12 +49,18 @@ export function runScript(
   const { state, container } = context;
   const usedBefore = usedBytes(state.files);
   const assumptions: Assumption[] = [];
-  const ran = runShell(shell, watchingTime(state, container, worldOf(context, env, assumptions)), answer);
+  const world = worldOf(context, env, assumptions);
+  world.driveNode = (order) => part('node').drive(context, env, order);
+  const ran = runShell(shell, watchingTime(state, container, world), answer);
   const isGate = !context.isTyped && (owner !== '' || container.config.isInit === true);
   const isForgiven = ran.wait.for === 'exit' && ran.wait.code !== 0 && imageFor(container.config).isAssumedHealthy;
   const result = isGate && (isForgiven || dependsOnUnknown(ran)) ? passed(ran, assumptions) : ran;
   const others = (container.processes ?? []).filter((one) => one.owner !== owner);
-  const effects = setProcesses(state, container, [...others, ...processesOf(result.state, owner)], env.now);
+  // A script that runs Node.js has changed the row.
+  const stored = state.containers.get(container.id);
+  const row = stored?.apps ? stored : container;
+  const effects = setProcesses(state, row, [...others, ...processesOf(result.state, owner)], env.now);
+  if (row.apps) effects.push(wakeApps(row));
   for (const assumption of assumptions) noteAssumption(state, container.id, env.wallNow, assumption);
   if (usedBytes(state.files) > usedBefore) {
     effects.push(...measureLater(state, container));

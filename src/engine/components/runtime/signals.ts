@@ -2,6 +2,7 @@ import { type Effect, timer } from '../../kernel/types.ts';
 import { killedBy, signalJob } from '../../os/shell/jobs.ts';
 import { isQuestion } from '../../os/shell/network.ts';
 import { endForeground, isLastCommand, type ShellState, signalForeground, signalShell } from '../../os/shell/state.ts';
+import { NODE } from './image-programs.ts';
 import { afterEntrypoint, launchOf } from './programs.ts';
 import { setProcesses } from './scripts.ts';
 import { lameDuckMs } from './software/coredns.ts';
@@ -29,6 +30,7 @@ export function deliver(state: ContainerdState, sent: Signal, now: number): Effe
   const reloads = signal === 'HUP' && running?.sites !== undefined && !target?.owner;
   if (
     running &&
+    running.answeredBy !== NODE &&
     !ENDING.test(signal) &&
     signal !== 'KILL' &&
     !(reloads && !target?.isJob && row.wait?.for === 'signal')

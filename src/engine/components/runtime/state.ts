@@ -74,6 +74,10 @@ export interface Container {
   readonly excess?: RequestExcess;
   /** What its servers remember between requests, by their command lines. */
   readonly remembered?: Readonly<Record<string, unknown>>;
+  /** Its Node.js processes with their memory (programs/node/app.ts). */
+  readonly apps?: Readonly<Record<string, object>>;
+  /** The limit of Orrery's at which one of those has ended, as a sentence. */
+  readonly limitMet?: string;
   /** The memory that its unfinished requests take. */
   readonly queuedBytes?: number;
   /** It has ended in the middle of a line. */
@@ -295,9 +299,11 @@ export type Asked =
   | { readonly for: 'teardown'; readonly from: Address; readonly requestId: number }
   | { readonly for: 'probe'; readonly from: Address; readonly requestId: number; readonly peer: Address };
 
-/** Who waits for the network: a script, an exec, or a request that a server has passed on. */
+/** Who waits for the network: a script, an exec, a Node.js process, or a request that a server has passed on. */
 export type Asker =
   | { readonly for: 'script' | 'exec' /** Id of the container, or key of the exec. */; readonly key: string }
+  /** A call of one of the container's `apps`. */
+  | { readonly for: 'app'; readonly key: string; readonly app: string; readonly call: number }
   | {
       readonly for: 'probe' | 'portForward';
       readonly key: string;

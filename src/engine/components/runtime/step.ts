@@ -54,7 +54,7 @@ import {
   stopPodSandbox,
 } from './sandboxes.ts';
 import { forgetProcesses } from './saved-state.ts';
-import { waitTimer } from './scripts.ts';
+import { waitTimer, wakeApps } from './scripts.ts';
 import { endSessions, readLogs, takeInput, tellFollowers } from './sessions.ts';
 import { withSteadyProbes } from './shortcuts/steady-probes.ts';
 import type { ContainerdBody, ContainerdState } from './state.ts';
@@ -204,6 +204,7 @@ function start(state: ContainerdState, env: Env): Effect[] {
   // The shims kept the processes running while containerd was away; its timers are gone.
   for (const row of state.containers.by('running', 'yes')) {
     effects.push(...leakLater(row));
+    if (row.apps) effects.push(wakeApps(row));
     if (row.awaits) effects.push(retryLater(row));
     if (row.wait?.for === 'time') effects.push(waitTimer(`run/${row.id}`, row.wait, row.waits, env));
     else if (row.installer) effects.push(...startInstaller(state, row, env));
@@ -230,6 +231,8 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
       return housekeeping(state);
     case 'system-oom':
       return nodeOutOfMemory(state, id, env);
+    case 'app':
+      return part('node').wake(state, id, env);
     case 'exec':
       return resumeExec(state, id, env);
     case 'exec-timeout':
@@ -246,6 +249,7 @@ function network(state: ContainerdState, { effects, answered }: NetworkStep, env
   if (!answered) return effects;
   const { asker, answer } = answered;
   if (asker.for === 'exec') return [...effects, ...resumeExec(state, asker.key, env, answer)];
+  if (asker.for === 'app') return [...effects, ...part('node').hear(state, asker, answer.reply as HttpReply, env)];
   const row = state.containers.get(asker.key);
   if ('request' in asker) return [...effects, ...answerKubelet(state, row, asker, env, answer.reply as HttpReply)];
   return row?.state === 'RUNNING' ? [...effects, ...advance(state, row, env, answer)] : effects;

@@ -11,7 +11,7 @@ import { hasCapability } from './capabilities.ts';
 import { type EtcdToolWorld, etcdToolNamed, leadsToMachine } from './etcdctl.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
-import { codeFor, imageProgram } from './image-programs.ts';
+import { codeFor, imageProgram, isInstalledNode } from './image-programs.ts';
 import { kubectlVersionOf, softwareName } from './images.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { pidOffsetOf, processTable, unlistedProcessesOf } from './process-table.ts';
@@ -64,6 +64,8 @@ export interface ContainerWorld extends EtcdToolWorld {
   neighbours(): readonly Behaviour[];
   /** For `chroot` and `nsenter` (procfs/enter-node.ts). */
   runOnNode(script: never): unknown;
+  /** Starts or continues a Node.js process (programs/node/drive.ts). Absent where no runtime would run it. */
+  driveNode?: (order: never) => unknown;
   /** Signals the container's nginx. */
   signalServer(signal: string): void;
 }
@@ -135,6 +137,7 @@ export function worldOf(
       const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
       if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
         return undefined;
+      if (isInstalledNode(launch.image, name)) return part('node').run;
       const etcdTool = etcdToolNamed(name, container);
       if (etcdTool) return etcdTool;
       if (JSON_TOOL.test(argv.join(' '))) return part('utilities').jsonTool;

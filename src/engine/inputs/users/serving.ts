@@ -4,16 +4,18 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import type { Failure } from '../../../model/views/users.ts';
 import { callsForAll } from '../../../model/views/users.ts';
 import { extended } from '../../api/share.ts';
+import type { HttpAnswer } from '../../components/runtime/http-answers.ts';
 import { ANSWER_MS } from '../../components/runtime/work/take.ts';
+import type { LateAnswer } from '../../os/network/messages.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { type HttpQuestion, type HttpReply, NO_ANSWER } from '../../os/shell/network.ts';
-import { answerOf, connectFor, isProxy, isServing, logComplaint, withOomKill } from '../../packets/servers.ts';
+import { answerOf, connectFor, isServing, logComplaint, makesOwnCalls, withOomKill } from '../../packets/servers.ts';
 import { machineOf, travel } from '../../packets/way.ts';
 import { isOn } from '../../packets/wires.ts';
 import { failedCallOf, startCalls, usersWithCalls } from './app-calls.ts';
 import { begin, goOnByName, send } from './connecting.ts';
 import { countEndpoint } from './counting.ts';
-import { endLater, GIVEN_UP_MS, lose, refuse, unlost, usersOf } from './delays.ts';
+import { endLater, GIVEN_UP_MS, later, lose, refuse, unlost, usersOf } from './delays.ts';
 import { greet } from './past-calls.ts';
 import { answeredWith, arrivedAs, askedBy, changed, placesOf } from './request.ts';
 import type { Runner } from './runner.ts';
@@ -41,7 +43,11 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
     return;
   }
   const asked = askedBy(request);
-  if (upstream === undefined && !isProxy(kernel, machine, request.server, asked.port) && makeCalls(runner, served))
+  if (
+    upstream === undefined &&
+    !makesOwnCalls(kernel, machine, request.server, asked.port) &&
+    makeCalls(runner, served)
+  )
     return;
   const call = failedCallOf(request);
   const asking = call?.call && usersWithCalls(runner.usersState, request);
@@ -71,10 +77,27 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
     const { carried } = answer.forward;
     const script = { requestId: 0, cause: 0, periodic: true, waiting: served };
     sendFromPod(runner, machine, connect, carried === undefined ? script : { ...script, carried });
-  } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
+  } else if (answer?.answerLater) {
+    answer.answerLater({ request: served.id });
+    later(runner, 'api', served.until - kernel.now, unlost(runner, served));
+  } else respond(runner, served, answer, back);
+}
+
+/** A server that has kept a request waiting has answered it. */
+export function takeLateAnswer(runner: Runner, { request: id, answer }: LateAnswer): void {
+  const { underWay } = runner.usersState;
+  const request = underWay.get(String(id));
+  if (request?.end !== null) return;
+  const back = travel(runner.kernel, placesOf(request).reverse());
+  // If the answer is lost, its client waits until it gives up.
+  if (typeof back === 'number') respond(runner, request, answer, back);
+}
+
+/** Without an answer, the server has ended. */
+function respond(runner: Runner, served: Request, answer: HttpAnswer | undefined, back: number): void {
+  if (answer !== undefined && (answer.status !== NO_ANSWER || served.script)) {
     const { delayMs = 0, waitMs = 0, slowedBy } = answer;
-    const slow =
-      delayMs + waitMs > 0 && !request.script?.replyTo ? extended(served, { isSlow: true as const }) : served;
+    const slow = delayMs + waitMs > 0 && !served.script?.replyTo ? extended(served, { isSlow: true as const }) : served;
     const waited = slowedBy ? extended(slow, { slowedBy }) : slow;
     const answered = answeredWith(unlost(runner, waited), answer.status, answer.body, answer.headers);
     endLater(
@@ -83,7 +106,7 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
       answer.failure ? { ...answered, failure: answer.failure } : answered,
     );
   } else {
-    const reset: Failure = { because: 'reset', machine, address: arrivedAs(request).destination };
+    const reset: Failure = { because: 'reset', machine: machineOf(served.way), address: arrivedAs(served).destination };
     const waited = answer?.slowedBy ? { ...served, slowedBy: answer.slowedBy } : served;
     refuse(runner, waited, reset, (back + (answer?.waitMs ?? 0)) / 2);
   }

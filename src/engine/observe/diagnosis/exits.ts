@@ -19,6 +19,7 @@ import {
   whyFileIsReadOnly,
   whyTypeIsWrong,
 } from './mounts.ts';
+import { whyOwnCodeEnded } from './own-code.ts';
 
 /** `line` is the one that the finding quotes, and `text` has the lines that follow it too. */
 interface Complaint {
@@ -30,6 +31,7 @@ type Rule = (run: ContainerRun, complaint: Complaint) => FindingFact | undefined
 
 /** The most certain comes first. */
 const RULES: readonly Rule[] = [
+  whyOwnCodeEnded,
   ofServiceLink,
   ofUnexpanded,
   ofMalformedAddress,
@@ -149,7 +151,7 @@ function ofFile(run: ContainerRun, { line, text }: Complaint): FindingFact | und
 }
 
 function ofTakenPort({ runtime, row }: ContainerRun, { line }: Complaint): FindingFact | undefined {
-  const port = Number(/:(\d+)\b.*already in use/i.exec(line)?.[1]);
+  const port = Number((/:(\d+)\b.*already in use/i.exec(line) ?? /EADDRINUSE.*:(\d+)$/.exec(line))?.[1]);
   if (!port) return undefined;
   const other = runtime.containers
     .by('sandbox', row.podSandboxId)

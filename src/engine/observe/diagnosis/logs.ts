@@ -14,6 +14,8 @@ const LONGEST_LINE = 200;
 const COMPLAINT = /error|fatal|emerg|panic|fail|denied|cannot|^E\d{4} /i;
 /** What the operating system has answered says more than the program's last word. */
 const SYSTEM_ERROR = /already in use|permission denied|no such file|read-only file system|no space left/i;
+/** Of Node.js. A function's name may look like a complaint. */
+const STACK_FRAME = /^ {4}at /;
 /** It follows the line with the reason. */
 const FAREWELL = /\] Aborting$/;
 const CONNECTION_ERROR =
@@ -43,7 +45,7 @@ export function lastWordsOf(runtime: ContainerdState, row: Container, now: numbe
     // Redis announces an error in its configuration, and then gives the setting and the reason a line each.
     .replace(/^(\*\*\* FATAL.*)\n(>>> .*)\n(.*)/m, '$1 $2 $3')
     .split('\n')
-    .filter((line) => line.trim() !== '' && !line.startsWith(OWN_PREFIX));
+    .filter((line) => line.trim() !== '' && !line.startsWith(OWN_PREFIX) && !STACK_FRAME.test(line));
   const candidates = [
     lines.findLastIndex((line) => SYSTEM_ERROR.test(line)),
     lines.findLastIndex((line) => COMPLAINT.test(line) && !FAREWELL.test(line)),

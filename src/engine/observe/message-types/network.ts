@@ -21,6 +21,7 @@ export const NETWORK: MessageTypes = {
   ...calls(['replaceRoutes'], { traffic: 'packet-filter', label: () => 'ip route replace' }),
   ...calls(['configureProxy'], { traffic: 'packet-filter', carries: always }),
   ...calls(['connect'], { traffic: 'packet-filter' }),
+  lateAnswer: { traffic: 'packet-filter', label: () => 'response' },
   connectAnswer: {
     traffic: 'packet-filter',
     means: ({ body }, who, whom) => ({

@@ -1,5 +1,5 @@
 import type { Address, BaseBody } from '../../kernel/types.ts';
-import type { HttpRequest, LookupReply, PingReply } from '../shell/network.ts';
+import type { Headers, HttpRequest, LookupReply, PingReply } from '../shell/network.ts';
 import type { ProxyConfig } from './proxy-config.ts';
 import type { Resolver } from './resolver.ts';
 import type { NodeRoute } from './routes.ts';
@@ -76,6 +76,14 @@ export interface ConnectAnswer extends BaseBody {
   readonly ping?: PingReply;
 }
 
+/** A server hands its machine the answer to a request that it has kept waiting. */
+export interface LateAnswer extends BaseBody {
+  readonly type: 'lateAnswer';
+  /** The id of that request. */
+  readonly request: number;
+  readonly answer: { readonly status: number; readonly body: string; readonly headers?: Headers };
+}
+
 /** A load balancer asks a port of kube-proxy whether its machine wants traffic. It never asks twice: silence is a no. */
 export interface HealthCheck extends BaseBody {
   readonly type: 'healthCheck';
@@ -90,6 +98,6 @@ export interface HealthChecked extends BaseBody {
 
 declare module '../../kernel/types.ts' {
   interface Bodies {
-    network: ConfigureProxy | ReplaceRoutes | Connect | ConnectAnswer | HealthCheck | HealthChecked;
+    network: ConfigureProxy | ReplaceRoutes | Connect | ConnectAnswer | LateAnswer | HealthCheck | HealthChecked;
   }
 }

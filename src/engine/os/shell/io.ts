@@ -2,7 +2,7 @@ import { assumeOutput, complaintOf, NotModelled, SUCCEEDS } from './assumptions.
 import { Failure, InputPending } from './failure.ts';
 import { signalJob } from './jobs.ts';
 import type { Machine } from './machine.ts';
-import { type Cleanup, nothingFollows } from './state.ts';
+import { type Cleanup, isLastCommand, nothingFollows } from './state.ts';
 import { NOWHERE } from './streams.ts';
 import type { Io } from './world.ts';
 
@@ -15,6 +15,8 @@ export function ioOf(m: Machine, cleanup?: Cleanup, carried?: unknown): Io {
     world,
     carried,
     isLast: () => cleanup?.exits === true || (s.frames[0]?.pc !== 0 && nothingFollows(s)),
+    pid: () => (s.pid !== world.pid || isLastCommand(s, cleanup) ? s.pid : s.lastPid + 1),
+    isLogged: () => streams.outs[1] === 'log' && streams.outs[2] === 'log',
     status: s.status,
     env: () => s.exported.filter((name) => name in s.vars).map((name) => `${name}=${s.vars[name]}`),
     get: (name) => m.get(name),

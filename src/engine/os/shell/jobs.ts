@@ -72,6 +72,12 @@ export function signalJob(s: Mutable<ShellState>, target: string, signal: string
   const job = s.jobs.find(({ state }) => String(state.pid) === pid);
   if (!job || !isRunning(job)) return false;
   if (signal === 'EXIT') return true;
+  const { pending } = job.state;
+  if (pending && 'catches' in pending.wait && signal !== 'KILL') {
+    const told = { ...job.state, pending: { ...pending, signal, wait: { ...pending.wait, ...AT_ONCE } } };
+    s.jobs = s.jobs.map((other) => (other === job ? { state: told, wait: AT_ONCE } : other));
+    return true;
+  }
   const state = signal === 'KILL' ? job.state : signalShell(job.state, signal);
   const wait: ShellWait = state === job.state ? { for: 'exit', code: killedBy(signal) } : job.wait;
   s.jobs = s.jobs.map((other) => (other === job ? { state, wait } : other));

@@ -11,8 +11,8 @@ export interface SystemCall {
 export type ShellWait =
   /** `running` is what the world wants to remember of a program of its own that runs meanwhile. */
   | { readonly for: 'time'; readonly until: number; readonly running?: object }
-  /** Until a signal. `isBusy`: it computes meanwhile. */
-  | { readonly for: 'signal'; readonly running?: object; readonly isBusy?: true }
+  /** Until a signal. `isBusy`: it computes meanwhile. `catches`: as a job too, it is told of a signal and decides for itself. */
+  | { readonly for: 'signal'; readonly running?: object; readonly isBusy?: true; readonly catches?: true }
   | Question
   | { readonly for: 'call'; readonly call: SystemCall }
   /** For the next line of its input, or with `isWhole` for all of it. */

@@ -132,6 +132,10 @@ export interface Io<World extends ShellWorld = ShellWorld> {
   readonly carried: unknown;
   /** Whether the script has nothing to do after it. */
   isLast(): boolean;
+  /** Its process id. */
+  pid(): number;
+  /** Whether neither of its outputs is redirected. */
+  isLogged(): boolean;
   readonly status: number;
   readonly cwd: string;
   env(): string[];

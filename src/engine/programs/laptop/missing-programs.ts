@@ -29,7 +29,8 @@ const ADVICE: Readonly<Record<string, string>> = {
     'Images and nodes have no real content to scan, so skip this step.',
   'buildah nerdctl kaniko pack ko skopeo crane docker-compose':
     'Use a public image, or describe yours in the ConfigMap orrery-images.',
-  'go node npm npx yarn java mvn gradle dotnet cargo ruby perl php gcc':
+  'node npm npx yarn pnpm': 'Node.js runs in containers: write a Dockerfile, then use docker build and docker run.',
+  'go java mvn gradle dotnet cargo ruby perl php gcc':
     'Your own code cannot run, but the ConfigMap orrery-images can describe its image.',
   'make task just': 'Look up the commands of the target in its file, and type them.',
   'brew choco winget scoop snap yum dnf apk pip pip3 gem asdf arkade': 'Nothing needs installing, so skip this step.',

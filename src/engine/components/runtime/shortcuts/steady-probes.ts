@@ -6,7 +6,8 @@
  * - It has passed, and has changed no file, process or log, except for a line in a web server's access log.
  * - It has asked nobody outside its pod, and has not read the clock, a random number, `/proc` or `/sys`.
  * - No request waits in the pod, and the node has CPU time to spare.
- * - Every program of the pod has started, and the server that answers has no answer that changes with time.
+ * - Every program of the pod has started, and the server that answers has no answer that changes with time. One
+ *   that is code, such as a Node.js app, always may have.
  *
  * The runtime sends `resumeProbes` as soon as anything could change an answer:
  * - A container of the pod starts, ends, gets a signal, runs a command, or has a volume rewritten.

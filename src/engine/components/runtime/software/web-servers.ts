@@ -16,6 +16,8 @@ import { absolute } from '../../../os/shell/streams.ts';
 import { type Behaviour, portOf } from './behaviour.ts';
 import type { Location, Site } from './nginx-config.ts';
 
+export type Waiter = { readonly ask: number } | { readonly request: number };
+
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
@@ -23,6 +25,10 @@ export interface HttpAnswer {
   readonly forward?: HttpQuestion;
   /** The request has ended the server, and its script goes on after so many milliseconds. */
   readonly resumesAfterMs?: number;
+  /** The container's Node.js processes have something to send, or another timer. */
+  readonly wakesApps?: true;
+  /** The server answers later, and has to be told who waits: one of the runtime's `asks`, or a request under way. */
+  readonly answerLater?: (waiter: Waiter) => void;
   /** Why a proxy has nobody to pass it to, or why a server has no room for it. */
   readonly failure?: RequestFailure;
   /** The key of the Ingress or HTTPRoute that a proxy has followed; empty if none has matched. */

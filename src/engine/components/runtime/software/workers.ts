@@ -27,10 +27,8 @@ export const workers: Behaviours = {
           assumption: { unknown: 'the output of top', outcome: 'it only keeps running' },
         }
       : undefined,
-  node: (launch) => {
-    if (launch.image.known && launch.image.name !== 'node') return undefined;
-    return translated(launch, option(launch.argv, 'e', 'eval'));
-  },
+  // The modules of an unknown image are unknown too, so its scripts cannot really run.
+  node: (launch) => (launch.image.known ? undefined : translated(launch, option(launch.argv, 'e', 'eval'))),
   ruby: (launch) => translated(launch, option(launch.argv, 'e')),
   pause: (launch) => (launch.argv.includes('-v') ? exits(launch, 0, ['pause.c']) : undefined),
   hello: (launch) => (launch.image.name === 'hello-world' ? exits(launch, 0, launch.image.logs) : undefined),

@@ -12,7 +12,9 @@ const TYPES = ['A', 'AAAA', 'SRV', 'PTR', 'CNAME'] as const;
 type Query = LookupQuestion & { readonly type: (typeof TYPES)[number] };
 
 /** The words of each line of a file, without comments. */
-const settingsOf = (io: Io, path: string): string[][] =>
+type WithFiles = { readonly world: Pick<Io['world'], 'readFile'> };
+
+const settingsOf = (io: WithFiles, path: string): string[][] =>
   linesOf(io.world.readFile(path) ?? '').map((line) => wordsOf(line.replace(/#.*/, '')));
 const resolver = (io: Io, name: string): string[] =>
   settingsOf(io, '/etc/resolv.conf')
@@ -21,7 +23,7 @@ const resolver = (io: Io, name: string): string[] =>
 export const serverOf = (io: Io, { server }: Query): string => server ?? resolver(io, 'nameserver')[0] ?? '127.0.0.53';
 
 /** The address that /etc/hosts gives a name. */
-export const hostsEntry = (io: Io, name: string): string | undefined =>
+export const hostsEntry = (io: WithFiles, name: string): string | undefined =>
   settingsOf(io, '/etc/hosts').find(([address = '', ...names]) => isAddress(address) && names.includes(name))?.[0];
 
 /** The first address of a name, as ordinary programs find it. */

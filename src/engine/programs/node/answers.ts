@@ -1,0 +1,97 @@
+/** A request has reached a Node.js process. That may happen outside a step of the runtime, so nothing is sent here. */
+import type { Exchange } from '../../components/runtime/image-programs.ts';
+import { noteAssumption } from '../../components/runtime/logs.ts';
+import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
+import type { Incoming } from '../../components/runtime/state.ts';
+import { sizeOf } from '../../os/shell/bulk.ts';
+import { formatDate } from '../../os/shell/date.ts';
+import { NO_ANSWER, RAW, STAND_IN } from '../../os/shell/network.ts';
+import { type App, appAt, feed, type Place, store, withLastAnswer } from './app.ts';
+import { affordableAt, OF_CLIENT, OF_USERS, spent } from './budget.ts';
+import type { NodeRequest, NodeResponse } from './protocol.ts';
+
+const CLOSED: HttpAnswer = { status: NO_ANSWER, body: '' };
+const NEVER: HttpAnswer = { ...CLOSED, answerLater: () => {} };
+/** A process that has left so many requests unanswered gets no more, except from the kubelet. */
+const HELD_MAX = 256;
+
+export function answer({ state, row, program, request, upMs, at }: Exchange): HttpAnswer {
+  const key = program.knows as string;
+  const before = appAt({ state, id: row.id, key, now: 0, wallNow: at });
+  if (before?.memory === undefined) return CLOSED;
+  if (request.method === RAW) return { status: 200, body: '', headers: STAND_IN };
+  const place = { state, id: row.id, key, now: before.since + upMs, wallNow: at };
+  const line = `${request.method ?? 'GET'} ${request.path}`;
+  const source = request.method === undefined ? 'users' : (request.client?.split(':')[0] ?? '');
+  const allowance = request.method === undefined ? OF_USERS : OF_CLIENT;
+  const isSpent = affordableAt(before.budgets, source, allowance) > place.now;
+  const repeat = (isSpent || before.held.length >= HELD_MAX) && !request.isFromKubelet && repeated(place, before, line);
+  if (repeat) return repeat;
+
+  const id = lowestFree(before);
+  const fed = feed(place, before, requestOf(request, id));
+  const own = fed.answered.find((one) => one.id === id);
+  let { app } = fed;
+  if (fed.steps > 0 && !request.isFromKubelet) {
+    if (!isSpent) app = { ...app, budgets: spent(app.budgets, source, allowance, fed.steps, place.now) };
+    if (own?.response) app = withLastAnswer(app, { line, delayMs: 0, response: own.response });
+  }
+  const hasWork = app.hasNews || app.unsent.length > 0 || app.nextTimerAt !== before.nextTimerAt;
+  const wakes = (hasWork || fed.answered.length > (own ? 1 : 0) || state.followers.size > 0) && {
+    wakesApps: true as const,
+  };
+  if (own || app.memory === undefined) {
+    store(place, app);
+    return { ...answerOf(own?.response, at), ...wakes };
+  }
+  const held = { id, line, since: place.now };
+  store(place, { ...app, held: [...app.held, held] });
+  return {
+    ...CLOSED,
+    ...wakes,
+    answerLater: (waiter) => store(place, { ...app, held: [...app.held, { ...held, waiter }] }),
+  };
+}
+
+/** What the process has done with such a request before, if it has had one. */
+function repeated(place: Place, app: App, line: string): HttpAnswer | undefined {
+  const last = app.lastAnswers.find((one) => one.line === line);
+  if (!last && app.held.length < HELD_MAX && !app.held.some((one) => one.line === line)) return undefined;
+  noteAssumption(place.state, place.id, place.wallNow, {
+    unknown: "running this app's code for so many requests",
+    outcome: 'some of them get its last answer again, and do not reach it',
+  });
+  return last ? { ...answerOf(last.response, place.wallNow), delayMs: last.delayMs } : NEVER;
+}
+
+function lowestFree({ held }: App): number {
+  const taken = new Set(held.map(({ id }) => id));
+  let id = 1;
+  while (taken.has(id)) id++;
+  return id;
+}
+
+function requestOf(
+  { port, method = 'GET', path, host, headers, body = '', client = '' }: Incoming,
+  id: number,
+): NodeRequest {
+  const all = {
+    host,
+    ...(headers ?? { 'user-agent': 'Mozilla/5.0', accept: '*/*' }),
+    ...(body !== '' && !headers?.['transfer-encoding'] && { 'content-length': String(sizeOf(body)) }),
+  };
+  return { is: 'request', id, port, method, path, headers: all, body, client };
+}
+
+const HTTP_DATE = '%a, %d %b %Y %T GMT';
+
+/** The date is added here, because an app that read the clock for each answer would never have a known one. */
+export function answerOf(response: NodeResponse | undefined, at: number): HttpAnswer {
+  if (response === undefined) return CLOSED;
+  const { status, body } = response;
+  const headers = Object.entries(response.headers);
+  const indexOf = (wanted: string): number => headers.findIndex(([name]) => name.toLowerCase() === wanted);
+  // Source of the order: nodejs/node lib/_http_outgoing.js (_storeHeader)
+  if (indexOf('date') < 0) headers.splice(Math.max(0, indexOf('connection')), 0, ['Date', formatDate(at, HTTP_DATE)]);
+  return { status, body, headers: Object.fromEntries(headers) };
+}
