@@ -18,6 +18,7 @@ import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
 import helloApps from './parts/hello-apps.ts';
 import helm from './parts/helm.ts';
+import imageCommands from './parts/image-commands.ts';
 import javascript from './parts/javascript.ts';
 import jq from './parts/jq.ts';
 import kustomize from './parts/kustomize.ts';
@@ -69,6 +70,7 @@ export const PARTS: Parts = {
   'full-api': fullApi,
   'hello-apps': helloApps,
   helm,
+  'image-commands': imageCommands,
   javascript,
   jq,
   kustomize,

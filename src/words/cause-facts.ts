@@ -92,6 +92,10 @@ export interface CauseFacts {
     why: 'invalid' | 'missing' | 'denied' | 'unlisted' | 'never' | 'other';
   };
   'tag-invented': { app: string; image: string; tag: string };
+  'image-not-loaded': { app: string; image: string };
+  'image-pulled-anyway': { app: string; image: string; isLatest: boolean };
+  /** `where` the newer image is. One that is `ready` would be used by a new pod. */
+  'image-stale': { app: string; image: string; where: 'laptop' | 'registry' | 'ready' };
   'limit-too-small': { app: string; container: string; limit: string; bytes: number };
   'container-cannot-start': { app: string; container: string; message: string };
   'container-exits': { app: string; container: string; exitCode: number; isRepeated: boolean };

@@ -212,6 +212,7 @@ const INPUTS: readonly Act[] = [
   typed('kind get nodes'),
   typed('docker run -d -p 8081:80 nginx'),
   typed(`echo 'import flask' > app.py; printf 'FROM python\\nCOPY app.py .\\nCMD python app.py' | docker build -f - .`),
+  typed('docker pull -q busybox; docker tag busybox own:1; kind load docker-image own:1'),
   typed('kubectl create job once --image=busybox:1.37 -- true'),
   typed('kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'),
   typed('ssh kind-worker "touch /etc/kubernetes/manifests/x; systemctl restart kubelet; crictl ps"'),

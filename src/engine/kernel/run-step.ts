@@ -136,8 +136,8 @@ class StepEnv implements Env {
     return this.kernel.wallNow(this.host);
   }
 
-  localState(component: string): unknown {
-    return this.kernel.processes.get(`${component}@${this.host}`)?.state;
+  localState(component: string, host = this.host): unknown {
+    return this.kernel.processes.get(`${component}@${host}`)?.state;
   }
 
   machineConfigs(): object[] {

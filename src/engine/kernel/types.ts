@@ -214,9 +214,9 @@ export interface Env {
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
   /**
    * The state of another process on this machine, only for reading. It saves the messages of health checks that never
-   * leave the machine.
+   * leave the machine. A runtime names another host, the laptop, to see what has been pushed to registries.
    */
-  localState?(component: string): unknown;
+  localState?(component: string, host?: string): unknown;
   /** The configuration of every computer, with or without power, for resolving names and addresses. */
   machineConfigs?(): object[];
   /** For `choose` in choices.ts. A component that is tested by itself has none. */

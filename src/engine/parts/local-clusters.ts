@@ -1,6 +1,6 @@
 import type { Parts } from '../kernel/parts.ts';
 import { answerDocker } from '../programs/docker/containers.ts';
-import { docker } from '../programs/docker/index.ts';
+import { dockerAtHost } from '../programs/local-clusters/docker-env.ts';
 import { kind } from '../programs/local-clusters/kind.ts';
 import { ANSWERS } from '../programs/local-clusters/machines.ts';
 import { minikube } from '../programs/local-clusters/minikube.ts';
@@ -10,6 +10,6 @@ import './terminal.ts';
 
 /** Docker, kind and minikube, on the laptop. */
 export default {
-  programs: { docker, kind, minikube },
+  programs: { docker: dockerAtHost, kind, minikube },
   answerers: { ...ANSWERS, nodeImages: answerNodeImages, docker: answerDocker },
 } satisfies Parts['local-clusters'];

@@ -5,6 +5,7 @@ import { MANY, type Usage } from '../os/shell/tools/usage.ts';
 import { programs } from '../parts/terminal.ts';
 import { typist } from '../testing/typist.ts';
 import { DOCKER } from './docker/commands.ts';
+import { DOCKER_IMAGES } from './docker/images/command.ts';
 import { OWN_COMMANDS } from './docker/run/index.ts';
 import { COMMANDS } from './helm/commands/table.ts';
 import { GLOBAL_FLAGS, IGNORED_FLAGS, ownFlags } from './helm/flags.ts';
@@ -22,6 +23,7 @@ import { SYSTEMCTL } from './node-tools/systemd.ts';
 const TOOLS: readonly (readonly [name: string, usage: Usage, folder: string])[] = [
   ['docker', DOCKER, 'docker'],
   ['docker', OWN_COMMANDS, 'docker/run'],
+  ['docker', DOCKER_IMAGES, 'docker/images'],
   ['git', GIT, 'laptop/programs'],
   ['kind', KIND, 'local-clusters'],
   ['minikube', MINIKUBE, 'local-clusters'],
@@ -75,7 +77,7 @@ describe.each(TOOLS)('%s', (name, usage, folder) => {
 });
 
 /** These say that they are not there, fail for want of a server or an operand, or are not programs of their own. */
-const WITHOUT_OPTIONS = /^(%connect|complete|podman|psql|pg_isready|mysql|mysqladmin|redis-cli|faketime)$/;
+const WITHOUT_OPTIONS = /^(%connect|complete|psql|pg_isready|mysql|mysqladmin|redis-cli|faketime)$/;
 
 it.each([
   ['laptop', Object.keys(programs.laptop).filter((name) => !/^(dig|host|nslookup|kubeadm)$/.test(name))],

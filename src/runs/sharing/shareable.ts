@@ -20,7 +20,7 @@ import { withoutUnreadFiles } from './unread-files.ts';
 import { piecesOf } from './values.ts';
 
 /** A Secret has to be named, or come out of a file, a chart or encoded text. Without any of this no replay is needed. */
-const MAY_MAKE_SECRET = /secret|helm|base64|mysql|mariadb|psql|passw|\s(-[fk]|--filename|--kustomize)\b/i;
+const MAY_MAKE_SECRET = /secret|helm|base64|mysql|mariadb|psql|passw|login|\s(-[fk]|--filename|--kustomize)\b/i;
 const BRINGS_FILES = /^(copyFiles|saveFile|leaveEditor|request)$/;
 /** Two replays of the same users differ by less. */
 const SERVED_TOLERANCE = 0.05;

@@ -153,6 +153,11 @@ export const OTHER_WAYS: Readonly<Record<string, Way>> = {
   'saved and never read': (name, value) => [{ act: 'saveFile', path: name, text: value }],
   'written in vi and never read': (name, value) => [`vi ${name}`, { act: 'leaveEditor', terminal: '1', text: value }],
   'docker login': (_, value) => [`docker login -u robot -p ${quoted(value)} registry.example.com`],
+  'the prompts of docker login': (name, value) => [`docker login ${name}.example.com`, 'robot', value],
+  'docker login, pasted with its answers': (name, value) => [`docker login ${name}.example.com\nrobot\n${value}`],
+  'a pipe to docker login': (_, value) => [
+    `printf %s ${quoted(value)} | docker login --username robot --password-stdin`,
+  ],
   '--password-stdin': (_, value) => [
     `echo ${quoted(value)} | helm registry login example.com -u robot --password-stdin`,
   ],

@@ -75,8 +75,21 @@ export function writtenLogins(text: Text, shell: ShellValues): Written[] {
   return [
     ...literals.flatMap(([name, pattern]) => groupsIn(all, pattern).flatMap((site) => literal(name, site, shell))),
     ...linesOf(text).flatMap((line) => inCommand(line, shell)),
+    ...pastedAnswers(text),
   ];
 }
+
+/** The line that answers `Password:`, after the one with the user's name if no option has given that. */
+const AFTER_LOGIN =
+  /docker login(?![^\n]* -(?:p|-password))(?:[^\n]* -(?:u|-username)[^\n]*|[^\n]*\n\S+)\n(?!docker |kubectl )(.+)$/dgm;
+
+/** A password that is pasted together with its command is there before the prompt that would give it away. */
+const pastedAnswers = (text: Text): Written[] =>
+  text.fields.flatMap(({ start }, at) =>
+    groupsIn({ of: text, start, end: text.fields[at + 1]?.start ?? text.text.length }, AFTER_LOGIN).map(
+      (within): Written => ({ of: { is: 'login', name: 'docker login' }, value: textAt(within), within }),
+    ),
+  );
 
 function literal(name: string, within: Site, shell: ShellValues): Written[] {
   const of: Private = { is: 'login', name };

@@ -1,6 +1,7 @@
 import type { Container } from '../../../model/api/generated/types.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { extended } from '../../api/share.ts';
+import { givenImage } from '../../os/cri/image-description.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -25,9 +26,10 @@ import type { PodWorker } from './state.ts';
 export function ensureImage(k: Kubelet, worker: PodWorker, container: Container): void {
   const { name, image = '' } = container;
   update(k, worker, { task: { at: 'image', container: name, containerId: '', image: null } });
+  const description = container.imagePullPolicy === 'Never' && givenImage(k.state.config, image);
   callRuntime<ImageStatusRequest>(
     k,
-    { type: 'imageStatus', image: withTag(image) },
+    { type: 'imageStatus', image: withTag(image), ...(description && { description }) },
     { uid: worker.uid, container: name },
   );
 }

@@ -1,8 +1,9 @@
+import { shortName } from '../../../model/apps/named-images.ts';
 import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
 import { part } from '../../kernel/parts.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import type { BuiltImage } from '../../os/cri/built-image.ts';
-import { admitsUnknown, type GivenImages, readDescription } from '../../os/cri/image-description.ts';
+import { admitsUnknown, type GivenImages, givenImage, readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { catalogueImage } from './catalogue.ts';
@@ -73,8 +74,25 @@ export function pullError(reference: ImageReference, machine: GivenImages = {}):
   return notFound(reference);
 }
 
+/** As `pullError`, for an image that the cluster's options or a pod may speak of. A description brings it into being. */
+export function refusalOf(
+  reference: ImageReference,
+  machine: GivenImages,
+  isDescribed: boolean,
+): PullError | undefined {
+  const name = canonicalName(reference);
+  const given = givenImage(machine, name);
+  // What the options say of a whole repository does not hold for a tag that is plainly made up.
+  const isMadeUp =
+    given &&
+    (!canBeTag(UNKNOWN_IMAGE, reference.tag) || seemsInvented(UNKNOWN_IMAGE, reference.tag)) &&
+    !Object.keys(machine.images ?? {}).some((key) => shortName(key) === shortName(name));
+  if (given === false || isMadeUp) return notFound(reference);
+  return isDescribed ? undefined : pullError(reference, machine);
+}
+
 /** Docker Hub does not say whether a repository is missing or private. */
-function noRepository(reference: ImageReference): PullError {
+export function noRepository(reference: ImageReference): PullError {
   if (reference.domain !== 'docker.io') return notFound(reference);
   return unresolved(
     'Unknown',
@@ -221,11 +239,3 @@ export function versionOf(image: Image, tag: string): string {
 }
 
 const digests = new Map<string, string>();
-
-declare module '../../kernel/parts.ts' {
-  interface Parts {
-    'built-images': Pick<typeof import('./built/image.ts'), 'imageOfBuilt'> &
-      Pick<typeof import('./built/container.ts'), 'withImage'> &
-      Pick<typeof import('./built/store.ts'), 'changeImages'>;
-  }
-}

@@ -1,10 +1,12 @@
 import { extended } from '../../api/share.ts';
-import { type Address, type Body, type Effect, type Message, send, timer } from '../../kernel/types.ts';
-import { givenImage } from '../../os/cri/image-description.ts';
+import { part } from '../../kernel/parts.ts';
+import type { Table } from '../../kernel/table.ts';
+import { type Address, type Body, type Effect, type Env, type Message, send, timer } from '../../kernel/types.ts';
 import type { ImageStatusRequest, PullImage, PullProgress, RuntimeStatus } from '../../os/cri/messages.ts';
+import { REGISTRIES, type Registries } from '../../os/cri/registries.ts';
 import { parseImageReference } from './image-reference.ts';
 import { storeImage } from './image-store.ts';
-import { imageFor, notFound, pullError, registryDown } from './images.ts';
+import { imageFor, refusalOf, registryDown } from './images.ts';
 import type { ContainerdState, Pull } from './state.ts';
 
 /** Time to ask the registry what a tag means. */
@@ -15,10 +17,13 @@ const QUARTERS = 4;
 
 export function imageStatus(
   state: ContainerdState,
-  { requestId, image }: ImageStatusRequest,
+  { requestId, image, description }: ImageStatusRequest,
   message: Message,
 ): Effect[] {
   const parsed = parseImageReference(image);
+  const isGiven =
+    parsed.ok && description && !state.images.has(parsed.name) && !refusalOf(parsed.reference, state.config, true);
+  if (isGiven) storeImage(state.images, image, description);
   const found = parsed.ok ? state.images.get(parsed.name) : undefined;
   const wrong = parsed.ok ? undefined : `couldn't parse image name "${image}": ${parsed.error}`;
   const body = {
@@ -28,7 +33,7 @@ export function imageStatus(
     ...(found && { image: found }),
     ...(wrong && { code: 'InvalidArgument', error: wrong }),
   };
-  return [send(message.from, body as Body)];
+  return [send(message.from, body as Body), ...(isGiven ? statusEffects(state) : [])];
 }
 
 /** Starts a pull; the answer comes when the image is unpacked or the registry has refused. */
@@ -42,8 +47,8 @@ export function pullImage(
   return [timer(`pull/${key}`, RESOLVE_MS, { periodic: false })];
 }
 
-export function pullTimer(state: ContainerdState, key: string): Effect[] {
-  const pull = state.pulls.get(key);
+export function pullTimer(state: ContainerdState, key: string, env: Env): Effect[] {
+  let pull = state.pulls.get(key);
   if (!pull) return [];
   const parsed = parseImageReference(pull.image);
   if (!parsed.ok) {
@@ -52,21 +57,27 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
   }
   const { reference, name: full } = parsed;
   if (pull.quarter < 0) {
-    const down = state.registryFaults.some((fault) => fault === '*' || fault === full);
-    const missing = givenImage(state.config, pull.image) === false ? notFound(reference) : undefined;
-    const refused = down
+    const isDescribed = pull.description !== undefined;
+    const registries = registriesOf(env);
+    const plan = state.registryFaults.some((fault) => fault === '*' || fault === full)
       ? registryDown(reference)
-      : (missing ?? (pull.description === undefined && pullError(reference, state.config)));
-    if (refused) return end(state, key, pull, { code: refused.code, error: refused.message });
+      : ((registries && part('built-images').planPull(state, registries, reference, isDescribed)) ??
+        refusalOf(reference, state.config, isDescribed));
+    if (plan && 'code' in plan) return end(state, key, pull, { code: plan.code, error: plan.message });
     const present = state.images.get(full);
-    if (present && (pull.description === undefined || (imageFor(pull).isAssumedHealthy && state.config.copied)))
+    if (plan) pull = extended(pull, plan);
+    else if (present && (!isDescribed || (imageFor(pull).isAssumedHealthy && state.config.copied)))
       return end(state, key, pull, { image: present });
   }
-  const { sizeBytes: total, known } = imageFor(pull);
+  const { sizeBytes, known, base } = imageFor(pull);
+  const { built, bytes: total = sizeBytes } = pull;
   const quarter = pull.quarter + 1;
-  if (quarter === QUARTERS) {
-    const image = storeImage(state.images, pull.image, pull.description);
-    return [...end(state, key, pull, known ? { image } : { image, note: noteOf(pull.image) }), ...statusEffects(state)];
+  if (quarter === QUARTERS || total === 0) {
+    const image = built
+      ? part('built-images').addPulled(state, built, full)
+      : storeImage(state.images, pull.image, pull.description);
+    const result = known || base ? { image } : { image, note: noteOf(pull.image) };
+    return [...end(state, key, pull, result), ...statusEffects(state)];
   }
   state.pulls.set(key, extended(pull, { quarter }));
   const next = timer(`pull/${key}`, total / BYTES_PER_MS / QUARTERS, { periodic: false });
@@ -80,6 +91,14 @@ export function pullTimer(state: ContainerdState, key: string): Effect[] {
     totalBytes: total,
   };
   return [send(pull.from, progress), next];
+}
+
+/** Registries are no processes. What the user has put into them is read where the laptop has noted it. */
+function registriesOf(env: Env): Registries | undefined {
+  const { laptop } = (env.localState?.('kubectl', 'laptop') ?? {}) as {
+    laptop?: { notes: Table<{ value: Registries }> };
+  };
+  return laptop?.notes.get(REGISTRIES)?.value;
 }
 
 const noteOf = (image: string): string =>

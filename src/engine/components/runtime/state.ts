@@ -173,6 +173,9 @@ export interface Pull {
   readonly requestId: number;
   readonly image: string;
   readonly description?: string;
+  /** What the registry serves, unless that is the catalogue's image, and how much of it the node lacks. */
+  readonly built?: BuiltImage;
+  readonly bytes?: number;
   /** Quarters downloaded; -1 while the registry is asked. */
   readonly quarter: number;
 }

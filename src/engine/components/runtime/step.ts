@@ -13,6 +13,7 @@ import {
 } from '../../kernel/types.ts';
 import type { RuntimeFault } from '../../os/cri/faults.ts';
 import { givenImage } from '../../os/cri/image-description.ts';
+import type { RuntimeImage } from '../../os/cri/images.ts';
 import { isAdministered, reportChanges } from '../../os/node/administration.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { configureProxy } from './add-ons.ts';
@@ -222,7 +223,7 @@ function fire(state: ContainerdState, key: string, env: Env): Effect[] {
   const id = key.slice(slash + 1);
   switch (kind) {
     case 'pull':
-      return pullTimer(state, id);
+      return pullTimer(state, id, env);
     case 'measure':
       return measure(state, id);
     case 'work':
@@ -318,7 +319,12 @@ function fullName(image: string): string {
 /** What the inspector shows. */
 export function view(state: ContainerdState): ContainerdView {
   const running = state.containers.keysBy('running', 'yes').size;
-  const images = [...state.images.keys()].slice(0, VIEW_MAX);
+  // An image that has come from the laptop is there under its digests too.
+  const isShown = ([name, { id }]: [string, RuntimeImage]): boolean => !(state.contents?.[id] && name.includes('@'));
+  const images = [...state.images.entries()]
+    .filter(isShown)
+    .map(([name]) => name)
+    .slice(0, VIEW_MAX);
   const assumedImages = images.filter(
     (name) =>
       needsOpenRegistry(name) && !givenImage(state.config, name) && !state.contents?.[state.images.get(name)?.id ?? ''],
@@ -339,6 +345,10 @@ const VIEW_MAX = 50;
 
 declare module '../../kernel/parts.ts' {
   interface Parts {
+    'built-images': Pick<typeof import('./built/image.ts'), 'imageOfBuilt'> &
+      Pick<typeof import('./built/container.ts'), 'withImage'> &
+      Pick<typeof import('./built/pulls.ts'), 'planPull' | 'addPulled'> &
+      Pick<typeof import('./built/store.ts'), 'changeImages'>;
     'port-forward': Pick<typeof import('./port-forward.ts'), 'portForward'>;
   }
 }

@@ -18,6 +18,7 @@ import { fieldBehindExit } from './exits.ts';
 import { causeOfFault } from './faults.ts';
 import { defaultLimitIn } from './limits.ts';
 import { quoteOfContainer, shortened } from './logs.ts';
+import { whyImageStaysAway } from './own-images.ts';
 import { failingProbe, mayFailAgain, probeThatKilled } from './probes.ts';
 import { missingIn } from './references.ts';
 import { whyRefused } from './refusals.ts';
@@ -28,7 +29,8 @@ const SHORT_RUN_MS = 10_000;
 const ROOMY_LIMIT = '256Mi';
 const LIMIT_FACTORS = [2, 8, 32];
 
-export function whyImageIsMissing({ exam, pod, workload }: Patient, image: string, isInvalid: boolean): Cause {
+export function whyImageIsMissing(patient: Patient, image: string, isInvalid: boolean): Cause {
+  const { exam, pod, workload } = patient;
   // Somebody may have set the image of this one pod.
   const isOfTemplate = containersOf(templateOf(workload) ?? pod).some((one) => one.image === image);
   const subject = keyIn(isOfTemplate || (pod.metadata.generation ?? 1) === 1 ? workload : pod);
@@ -41,6 +43,8 @@ export function whyImageIsMissing({ exam, pod, workload }: Patient, image: strin
       kind === 'image-pull-error' && (target === undefined || isSameImage(String(target), image)),
   );
   if (outage && why !== 'invalid' && why !== 'never') return causeOfFault(exam, outage);
+  const ofOwnImage = whyImageStaysAway(patient, subject, image);
+  if (ofOwnImage) return ofOwnImage;
   const details: FindingFact[] =
     why === 'other' && failure?.message ? [{ say: 'kubernetes-says', message: failure.message }] : [];
   const tag = why === 'missing' ? inventedTagOf(image) : undefined;

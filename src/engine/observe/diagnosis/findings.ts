@@ -28,6 +28,7 @@ import { observeFinalizers } from './finalizers.ts';
 import { observeInfrastructure, observeOtherFaults } from './infrastructure.ts';
 import { jobsIn, observeJob } from './jobs.ts';
 import { observeOperators, observeRefusals } from './other-objects.ts';
+import { observeStaleImages } from './own-images.ts';
 import { withNamesake } from './references.ts';
 import { observeRefusedPods } from './refusals.ts';
 import { failingUsersIn, observeUsers, rootOf } from './requests.ts';
@@ -62,6 +63,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
     ...observeEvictions(exam),
     ...observeAutoscalers(exam),
     ...observeBudgets(exam),
+    ...observeStaleImages(exam),
     ...observeFinalizers(exam),
     ...observeInfrastructure(exam),
     ...observeRefusals(exam, dismissedAt),

@@ -41,6 +41,8 @@ function fieldOfKind(fact: FindingFact): FaultyField | undefined {
     case 'port-name-missing':
       return { ...field('notFound', /\.targetPort$/), value: fact.port };
     case 'image-unavailable':
+    case 'image-not-loaded':
+    case 'image-pulled-anyway':
     case 'tag-invented':
       return { ...field('notPulled', /\.image$/), value: fact.image };
     case 'reference-missing':

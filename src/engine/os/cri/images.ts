@@ -8,6 +8,8 @@ export interface ImageStatusRequest extends BaseBody {
   readonly type: 'imageStatus';
   readonly requestId: number;
   readonly image: string;
+  /** The pod may not pull it, and the cluster's options say that it exists. So it is on the node. Not in CRI. */
+  readonly description?: string;
 }
 export interface ImageStatusResponse extends CriResponse {
   readonly type: 'imageStatusResponse';
@@ -52,7 +54,7 @@ export interface PullImageResponse extends CriResponse {
 export interface ChangeImages extends BaseBody {
   readonly type: 'changeImages';
   readonly add?: readonly NamedImage[];
-  /** By their ids. */
+  /** An id takes the whole image away, and a full name only that name. */
   readonly remove?: readonly string[];
 }
 

@@ -1,4 +1,5 @@
 /** The commands for all containers, whether they are nodes or the laptop's own. Source: docker/cli cli/command at v29 */
+
 import { part } from '../../kernel/parts.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
@@ -17,6 +18,7 @@ import { copy, exec, logs } from './inside.ts';
 import { createdNetworks, laptopContainers } from './laptop-containers.ts';
 import { CHANGES } from './lifecycle.ts';
 import { list } from './list.ts';
+import { findImage, localImages } from './local-images.ts';
 import { changeMembership, describeNetwork, findNetwork, listNetworks } from './networks.ts';
 import { info, version } from './system.ts';
 
@@ -169,13 +171,15 @@ function* onContainer(io: Io<TerminalWorld>, command: string, line: CommandLine,
 
 function* inspect(io: Io, { command, operands, value }: CommandLine, host: DockerHost): Run {
   const type = value('type') ?? command.replace(/ ?inspect/, '');
-  if (!/^(container|network|volume|)$/.test(type)) throw new NotModelled(`docker inspect --type ${type}`);
+  if (!/^(container|image|network|volume|)$/.test(type)) throw new NotModelled(`docker inspect --type ${type}`);
   const mayBe = (kind: string): boolean => type === kind || type === '';
   function* describe(wanted: string): Run<Dict | undefined> {
     const isContainer = mayBe('container') && allIn(host).some((one) => isNamed(one, wanted));
     const one = isContainer ? containerNamed(allIn(host), wanted) : undefined;
     if (one)
       return isOwn(one) ? yield* part('docker-run').askDaemon('inspect', { id: one.id }) : describeContainer(host, one);
+    const image = mayBe('image') ? findImage(yield* localImages(), wanted) : undefined;
+    if (image) return part('image-commands').describeImage(image);
     const network = mayBe('network') ? findNetwork(host, wanted) : undefined;
     if (network) return describeNetwork(host, network);
     return mayBe('volume') && io.world.list('/var/lib/docker')

@@ -5,7 +5,6 @@ import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Io } from '../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
-import { NO_BUILDS } from '../laptop/programs/ssh.ts';
 import { runCommand } from './commands.ts';
 import { reporting } from './containers.ts';
 import { SHORT_VERSION } from './system.ts';
@@ -18,17 +17,18 @@ const SUBCOMMANDS: readonly (readonly [verbs: RegExp, run: Subcommand])[] = [
   // Building images.
   [/^(build|buildx|builder)$/, (argv, io) => part('docker-build').dockerBuild(argv, io)],
   // Naming and moving images.
+  [/^(tag|push|pull|images?|rmi|history|log(in|out))$/, (argv, io) => part('image-commands').dockerImages(argv, io)],
 ];
 
 /**
- * What a reader can do instead of the commands that need images of their own.
+ * What a reader can do instead of the commands that the model lacks.
  * @translate notes
  */
 const WITHOUT_IMAGES: readonly (readonly [verbs: RegExp, advice: string])[] = [
-  [/^(commit|tag|push|save|load|rmi|history|image)$/, NO_BUILDS],
-  [/^pull$/, 'the nodes pull an image when a pod needs it, so you can skip this step.'],
-  [/^images$/, 'only the nodes have images in this model. `ssh NODE crictl images` lists them.'],
-  [/^log(in|out)$/, 'this model has no registry to log in to. For a pod, use `kubectl create secret docker-registry`.'],
+  [
+    /^(commit|save|load|import|export)$/,
+    'this model has no archives or copies of images. Use `docker build`, and then `docker push` or `kind load docker-image`.',
+  ],
   [
     /^compose$/,
     'Compose is not part of this model. Run each service with `kubectl create deployment NAME --image=IMAGE`.',

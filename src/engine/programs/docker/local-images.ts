@@ -1,26 +1,42 @@
 /** The images that Docker has on the laptop. */
-import { parseImageReference } from '../../components/runtime/image-reference.ts';
+import { parseImageReference, repositoryOf } from '../../components/runtime/image-reference.ts';
 import type { NamedImage } from '../../os/cri/built-image.ts';
-import type { Run } from '../laptop/program.ts';
+import { REGISTRIES, type Registries } from '../../os/cri/registries.ts';
+import { type Run, recall, remember } from '../laptop/program.ts';
 
 export type LocalImage = NamedImage;
 
-const NOTE = 'docker/images';
+export const IMAGES = 'docker/images';
 
 /** Oldest first. */
 export function* localImages(): Run<readonly LocalImage[]> {
-  return ((yield { ask: 'recall', name: NOTE }) ?? []) as readonly LocalImage[];
+  return ((yield* recall(IMAGES)) ?? []) as readonly LocalImage[];
+}
+
+export const setImages = (images: readonly LocalImage[]): Run<void> => remember(IMAGES, images);
+
+export function* registries(): Run<Registries> {
+  return ((yield* recall(REGISTRIES)) ?? { pushed: [], own: [], used: [] }) as Registries;
 }
 
 /** Adds an image, or names to one that is there. Other images lose these names. */
-export function* keepImage({ id, names, content }: LocalImage): Run<void> {
-  const before = yield* localImages();
+export function* keepImage(image: LocalImage): Run<void> {
+  yield* setImages(withImage(yield* localImages(), image));
+  const { names, content } = image;
+  const { pushed, own, used } = yield* registries();
+  yield* remember(REGISTRIES, {
+    pushed,
+    own: [...new Set([...own, ...names.filter((name) => name !== content).map(repositoryOf)])],
+    used: [...new Set([...used, ...[typeof content === 'string' ? content : (content.base ?? [])].flat()])],
+  } satisfies Registries);
+}
+
+export function withImage(before: readonly LocalImage[], { id, names, content }: LocalImage): LocalImage[] {
   const all = before.some((one) => one.id === id) ? before : [...before, { id, names: [], content }];
-  const value = all.map((one) => ({
+  return all.map((one) => ({
     ...one,
-    names: [...one.names.filter((name) => !names.includes(name)), ...(one.id === id ? names : [])],
+    names: one.id === id ? [...new Set([...one.names, ...names])] : one.names.filter((name) => !names.includes(name)),
   }));
-  yield { ask: 'remember', name: NOTE, value };
 }
 
 /** `docker.io/library/hello:latest` for `hello`; undefined for a text that is no valid reference. */

@@ -27,9 +27,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   velero: 'Save objects with kubectl get -o yaml, or everything with etcdctl snapshot save on a control-plane node.',
   'trivy grype syft cosign kube-bench kubescape kubesec falco':
     'Images and nodes have no real content to scan, so skip this step.',
-  'buildah nerdctl kaniko pack ko skopeo crane docker-compose':
-    'Use a public image, or describe yours in the ConfigMap orrery-images.',
   'node npm npx yarn pnpm': 'Node.js runs in containers: write a Dockerfile, then use docker build and docker run.',
+  'podman buildah nerdctl kaniko pack ko skopeo crane docker-compose': 'Build, run and push images with docker.',
   'go java mvn gradle dotnet cargo ruby perl php gcc':
     'Your own code cannot run, but the ConfigMap orrery-images can describe its image.',
   'make task just': 'Look up the commands of the target in its file, and type them.',

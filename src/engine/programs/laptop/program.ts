@@ -78,6 +78,8 @@ export type LaptopCall =
       readonly ask: 'next';
       readonly until?: number;
       readonly line?: boolean;
+      /** The terminal does not show the line, which is a password. */
+      readonly isHidden?: boolean;
       readonly keys?: boolean;
       readonly forDisplay?: 'watch';
     }

@@ -190,7 +190,7 @@ function happened(step: LaptopStep, id: string, ask: LaptopCall & { ask: 'next' 
     laptop.processes.set(id, { ...process, inbox });
     return first;
   }
-  const line = ask.line ? takeLine(laptop, id) : undefined;
+  const line = ask.line ? takeLine(laptop, id, ask.isHidden) : undefined;
   if (line !== undefined) return { type: 'line', ...line };
   return ask.until !== undefined && ask.until <= env.wallNow ? { type: 'time' } : undefined;
 }

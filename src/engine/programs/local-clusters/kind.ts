@@ -1,6 +1,7 @@
 /** Source: kubernetes-sigs/kind, pkg/cmd/kind and pkg/cluster/internal/create */
 
 import { durationMs } from '../../api/go-duration.ts';
+import { part } from '../../kernel/parts.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { tagOf } from '../../os/node/patch-releases.ts';
@@ -24,7 +25,6 @@ import {
 } from './cluster.ts';
 import { type KindConfig, readKindConfig } from './kind-config.ts';
 import { applyExtras } from './kind-extras.ts';
-import { loadDockerImages } from './kind-load.ts';
 
 const USAGE = `Usage:
   kind create cluster [--name NAME] [--config FILE] [--wait 60s]
@@ -79,7 +79,7 @@ export function* kind(argv: readonly string[], io: Io): Run {
       yield* writeKubeconfig(io, meant, options.value('kubeconfig'));
       return fail(io, `Set kubectl context to "${contextOf(meant)}"`, 0);
     case 'load docker-image':
-      return yield* loadDockerImages(io, options, name, meant !== null);
+      return yield* part('image-commands').loadDockerImages(io, options, name, meant !== null);
     case 'delete cluster':
       io.err(`Deleting cluster "${name}" ...`);
       return meant ? yield* remove(io, options) : 0;

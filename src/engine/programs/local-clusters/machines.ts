@@ -4,6 +4,7 @@ import type { ActiveFault, ClusterOptions } from '../../../model/cluster.ts';
 import { type KubernetesVersion, nearestVersion } from '../../../model/versions/releases.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
+import type { GivenImages } from '../../os/cri/image-description.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { forgetEntry } from '../../packets/entry.ts';
 import { forgetNetworks } from '../../packets/machine-network.ts';
@@ -32,6 +33,8 @@ declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists the machines, after switching them on or off if `power` is given. */
     readonly machines: { readonly asked: { readonly power?: boolean }; readonly result: readonly MachineSummary[] };
+    /** What the options that the laptop passes on to every cluster say of images. */
+    readonly givenImages: { readonly asked: object; readonly result: GivenImages };
     /** Without a plan there is no cluster afterwards. The result is the plan's version, or else the laptop's. */
     readonly replaceCluster: { readonly asked: { readonly plan?: ClusterPlan }; readonly result: KubernetesVersion };
   }
@@ -50,6 +53,7 @@ export const ANSWERS: Answerers = {
       if (power !== undefined) kernel[power ? 'powerOn' : 'powerOff'](name);
       return { name, role, internalIP, kubeletVersion, isOn: machine.powered };
     }),
+  givenImages: (_, { site }) => givenImagesOf(laptopIn(site.kernel)),
   replaceCluster: ({ plan }, { site }) => {
     const { kernel } = site;
     const news = { type: 'machineNews', isNewData: true, replaced: hasWork(site) ? 'work' : 'nothing' } as const;

@@ -1,14 +1,14 @@
+import { part } from '../../kernel/parts.ts';
 import { NotModelled, warn } from '../../os/shell/assumptions.ts';
-import { Failure } from '../../os/shell/failure.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io, Run } from '../../os/shell/world.ts';
 import type { TerminalWorld } from '../laptop/program.ts';
 import { type Run as Calls, recall, remember, request } from '../laptop/program.ts';
-import { NO_BUILDS } from '../laptop/programs/ssh.ts';
 import { fail } from '../node-tools/tool.ts';
 import { currentCluster, machines, replaceCluster, writeKubeconfig } from './cluster.ts';
+import { dockerEnv } from './docker-env.ts';
 import { MINIKUBE_HOME } from './kubeconfig.ts';
 import type { MachineSummary } from './machines.ts';
 import { addons, dashboard } from './minikube-addons.ts';
@@ -20,6 +20,8 @@ const USAGE = `Usage:
   minikube start [--nodes N] [-p NAME] | status | stop | delete
   minikube ip | service NAME [--url] | service list | tunnel | dashboard
   minikube addons list | enable NAME | disable NAME
+  minikube image load | ls | rm | pull | push | tag | build
+  minikube docker-env [--unset]
   minikube ssh [COMMAND] | kubectl -- ARGS`;
 export const MINIKUBE: Usage = {
   options: 'p|profile= h|help',
@@ -36,6 +38,18 @@ export const MINIKUBE: Usage = {
     addons: { operands: 2 },
     service: { options: 'n|namespace= all url https', operands: MANY },
     dashboard: { options: 'port= url' },
+    'docker-env': { options: 'u|unset shell=' },
+    image: {
+      commands: {
+        load: { options: 'daemon remote pull', ignored: 'overwrite', operands: MANY },
+        'ls|list': { options: 'format=' },
+        'rm|remove|unload': { operands: MANY },
+        pull: { operands: MANY },
+        push: { operands: MANY },
+        tag: { operands: 2 },
+        build: { options: 't|tag= f|file= n|node= all push build-opt=', ignored: 'build-env=', operands: 1 },
+      },
+    },
     tunnel: { implied: 'c|cleanup', ignored: 'bind-address=' },
   },
 };
@@ -44,12 +58,12 @@ const TOLD = 'told that the cluster is not of minikube';
 
 export function* minikube(argv: readonly string[], io: Io<TerminalWorld>): Run {
   if (argv[1] === 'kubectl') return { script: quoted(['kubectl', ...argv.slice(argv[2] === '--' ? 3 : 2)]) };
-  if (/^(image|docker-env|podman-env|cache)$/.test(argv[1] ?? '')) throw new Failure(NO_BUILDS);
   const options = readCommandLine(argv, io, MINIKUBE);
   const { command: verb, operands: args } = options;
   const profile = options.value('p', 'profile') ?? 'minikube';
   if (verb === 'version') return print(io, [options.has('short') ? VERSION : `minikube version: ${VERSION}`]);
   if (verb === 'help' || options.has('help', 'h')) return print(io, [USAGE]);
+  if (verb === 'docker-env' && options.has('unset')) return dockerEnv(io, options, profile, undefined);
   const found = yield* currentCluster();
   const isOwn = found?.tool === 'minikube' && (found.name === profile || options.has('all'));
   if (verb === 'start') return yield* start(io, options, profile, isOwn ? found : undefined);
@@ -88,7 +102,16 @@ export function* minikube(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const node = options.value('node') ?? first.name;
   const chosen = nodes.find(({ name }) => name === node || name.endsWith(`-${node}`));
   if (chosen === undefined) return fail(io, `❌  Exiting due to GUEST_NODE_RETRIEVE: Could not find node ${node}`, 80);
+  // People who have not started minikube expect a cluster of one node, so every node gets what they build.
+  const isAsOne = found.tool === undefined || nodes.length === 1;
+  if (verb.startsWith('image ')) {
+    const running = nodes.flatMap(({ name, isOn }) => (isOn ? name : []));
+    const builders = isAsOne && !options.has('node') ? running : [chosen.name];
+    return yield* part('image-commands').minikubeImage(io, options, running, builders);
+  }
   switch (verb) {
+    case 'docker-env':
+      return dockerEnv(io, options, profile, isAsOne ? first.internalIP : undefined);
     case 'ip':
       return print(io, [chosen.internalIP]);
     case 'ssh':

@@ -11,15 +11,17 @@ export interface NodeImages {
   readonly name: string;
   /** Absent while its runtime does not run. */
   readonly images?: readonly RuntimeImage[];
-  /** The names under which its containers were created. */
-  readonly used: readonly string[];
+  readonly contents?: ContainerdState['contents'];
 }
 
 declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists what the nodes have, and then tells some of them of a change. */
     readonly nodeImages: {
-      readonly asked: { readonly on?: readonly string[] } & Pick<ChangeImages, 'add' | 'remove'>;
+      readonly asked: { readonly on?: readonly string[]; readonly withContentsOf?: string } & Pick<
+        ChangeImages,
+        'add' | 'remove'
+      >;
       readonly result: readonly NodeImages[];
     };
   }
@@ -27,17 +29,20 @@ declare module '../../os/node/machine-requests.ts' {
 
 type Asked = MachineQueries['nodeImages']['asked'];
 
-export function answerNodeImages({ on = [], add, remove }: Asked, { site: { kernel } }: Arrival): NodeImages[] {
+export function answerNodeImages(
+  { on = [], add, remove, withContentsOf }: Asked,
+  { site: { kernel } }: Arrival,
+): NodeImages[] {
   return [...kernel.machines.values()].flatMap(({ name, config }) => {
     const { role, isRemoved } = config as MachineConfig;
     if (isRemoved || (role !== 'control-plane' && role !== 'worker')) return [];
     const runtime = kernel.state<ContainerdState>(`containerd@${name}`);
-    if (runtime === undefined) return { name, used: [] };
+    if (runtime === undefined) return { name };
     const change: ChangeImages = { type: 'changeImages', ...(add && { add }), ...(remove && { remove }) };
     if (on.includes(name))
       kernel.post(`machine@${name}`, `containerd@${name}`, change, kernel.now, kernel.current, false);
-    const used = [...new Set(runtime.containers.by('running', 'yes').map(({ image }) => image))];
-    return { name, images: [...new Set(runtime.images.values())], used };
+    const { images, contents } = runtime;
+    return { name, images: [...new Set(images.values())], ...(name === withContentsOf && contents && { contents }) };
   });
 }
 

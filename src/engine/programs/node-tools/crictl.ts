@@ -1,8 +1,10 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { durationMs } from '../../api/go-duration.ts';
 import { timeOf, toRFC3339 } from '../../api/time.ts';
+import { parseImageReference, repositoryOf } from '../../components/runtime/image-reference.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import type { Container, ContainerdState, Sandbox } from '../../components/runtime/state.ts';
+import type { RuntimeImage } from '../../os/cri/images.ts';
 import { pidOf } from '../../os/node/journal.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
@@ -33,6 +35,7 @@ export const CRICTL: Usage = {
     ps: { options: `${FILTERS} a|all p|pod= image=` },
     pods: { options: FILTERS },
     'images|image|img': { options: 'q|quiet no-trunc o|output=', operands: 2 },
+    rmi: { options: 'a|all q|prune', operands: MANY },
     logs: { options: 'tail= t|timestamps since= p|previous', ignored: 'f|follow', operands: 1 },
     inspect: INSPECT,
     inspectp: INSPECT,
@@ -60,6 +63,7 @@ export function crictl(argv: readonly string[], io: NodeIo): number {
   if (verb === 'ps') return containers(io, runtime, options, node.kernel.now);
   if (verb === 'pods') return pods(io, runtime, options, node.kernel.now);
   if (verb === 'images') return images(io, runtime, options);
+  if (verb === 'rmi') return removeImages(io, runtime, options);
   if (!ids[0]) return fatal(io, 'ID cannot be empty');
   if (verb === 'inspectp') return Math.max(...ids.map((id) => inspectPod(io, runtime, id, options)));
   const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
@@ -192,9 +196,10 @@ const podLabels = ({ name, namespace, uid }: Sandbox['config']): Record<string, 
 });
 
 function containers(io: NodeIo, runtime: ContainerdState, options: Options, now: number): number {
-  const all = [...runtime.containers.values()].flatMap(({ id, image, createdAt, state, config, podSandboxId }) => {
+  const all = [...runtime.containers.values()].flatMap((container) => {
+    const { id, image, createdAt, state, config, podSandboxId } = container;
     const pod = runtime.sandboxes.get(podSandboxId)?.config;
-    const imageId = runtime.images.get(image)?.id ?? '';
+    const imageId = imageIdOf(runtime, container);
     if (state !== 'RUNNING' && !options.has('all', 'state', 'latest', 'last')) return [];
     if (!podSandboxId.startsWith(options.value('pod') ?? '')) return [];
     if (!`${image} ${imageId}`.includes(options.value('image') ?? '')) return [];
@@ -238,10 +243,13 @@ function pods(io: NodeIo, runtime: ContainerdState, options: Options, now: numbe
 function images(io: NodeIo, runtime: ContainerdState, options: Options): number {
   const [wanted = '', surplus] = options.operands.filter((word) => word !== 'ls');
   if (surplus) throw new NotModelled(`the argument "${surplus}" of crictl images`);
-  const rows = [...runtime.images.entries()]
-    .filter(([name]) => name.includes(wanted))
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, { id, sizeBytes }]) => [
+  const rows = [...new Set(runtime.images.values())]
+    .flatMap(({ id, repoTags, repoDigests: [digest = ''], sizeBytes }) =>
+      (repoTags.length > 0 ? repoTags : [`${repositoryOf(digest)}:<none>`]).map((name) => ({ name, id, sizeBytes })),
+    )
+    .filter(({ name }) => name.includes(wanted))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, id, sizeBytes }) => [
       id,
       ...name.split(/:(?=[^:]*$)/),
       shown(options, id),
@@ -249,3 +257,28 @@ function images(io: NodeIo, runtime: ContainerdState, options: Options): number 
     ]);
   return table(io, options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
 }
+
+/** An image goes with all its tags, and the containers that were made from it run on. */
+function removeImages(io: NodeIo, runtime: ContainerdState, { operands, has }: Options): number {
+  const all = [...new Set(runtime.images.values())];
+  const used = new Set([...runtime.containers.values()].map((one) => imageIdOf(runtime, one)));
+  const named = operands.map((wanted) => {
+    const parsed = parseImageReference(wanted);
+    const isMeant = ({ id }: RuntimeImage): boolean => id.slice(7).startsWith(wanted.replace('sha256:', '') || '-');
+    return (parsed.ok ? runtime.images.get(parsed.name) : undefined) ?? all.find(isMeant);
+  });
+  // The image of sandboxes is pinned.
+  const unused = all.filter(({ id, repoTags }) => !used.has(id) && !repoTags[0]?.startsWith('registry.k8s.io/pause:'));
+  if (operands.length === 0 && !has('all', 'prune')) return fatal(io, 'no image specified');
+  const gone = has('all') ? all : has('prune') ? unused : named.filter((one) => one !== undefined);
+  io.world.tell('containerd', { type: 'changeImages', remove: gone.map(({ id }) => id) });
+  for (const { repoTags, repoDigests } of gone)
+    for (const name of repoTags.length > 0 ? repoTags : repoDigests) io.out(`Deleted: ${name}\n`);
+  const missing = operands.filter((_, at) => named[at] === undefined);
+  for (const name of missing) io.err(`ERRO[0000] no such image ${name}`);
+  return missing.length > 0 ? fatal(io, 'unable to remove the image(s)') : 0;
+}
+
+/** Its image's name may mean another image by now, so the digest decides. */
+const imageIdOf = ({ images }: ContainerdState, { config, image, imageRef }: Container): string =>
+  config.built?.id ?? (images.get(imageRef) ?? images.get(image))?.id ?? '';

@@ -51,7 +51,9 @@ declare module '../../kernel/parts.ts' {
 function answerersOf(kind: MachineQuery['kind']): Answerers {
   if (kind in ANSWERERS) return ANSWERERS;
   return part(
-    ['machines', 'replaceCluster', 'nodeImages', 'docker'].includes(kind) ? 'local-clusters' : 'administration',
+    ['machines', 'replaceCluster', 'nodeImages', 'givenImages', 'docker'].includes(kind)
+      ? 'local-clusters'
+      : 'administration',
   ).answerers;
 }
 

@@ -144,6 +144,8 @@ const OF_PROBLEMS: readonly (readonly [readonly Finding['fact']['say'][], Asked]
     [
       'reference-missing',
       'image-unavailable',
+      'image-not-loaded',
+      'image-pulled-anyway',
       'container-cannot-start',
       'container-exits',
       'container-out-of-memory',

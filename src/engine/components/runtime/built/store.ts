@@ -12,7 +12,7 @@ import { asBuilt, imageOfBuilt } from './image.ts';
 type Store = Pick<ContainerdState, 'images' | 'contents'>;
 
 export function changeImages(store: Store, { add = [], remove = [] }: ChangeImages, wallNow: number): void {
-  for (const id of remove) removeImage(store, id);
+  for (const name of remove) (name.startsWith('sha256:') ? removeImage : removeName)(store, name);
   for (const image of add) importImage(store, image, wallNow);
 }
 

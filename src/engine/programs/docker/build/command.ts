@@ -1,11 +1,12 @@
 /** `docker build` and its other names. Source: docker/buildx commands/build.go, prune.go */
 import { parseImageReference } from '../../../components/runtime/image-reference.ts';
+import { part } from '../../../kernel/parts.ts';
 import { NotModelled, warn } from '../../../os/shell/assumptions.ts';
 import { print } from '../../../os/shell/tools/io.ts';
 import { type CommandLine, MANY, readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io } from '../../../os/shell/world.ts';
 import { type Run, recall, remember, type TerminalWorld } from '../../laptop/program.ts';
-import { keepImage, localImages } from '../local-images.ts';
+import { keepImage, localImages, registries } from '../local-images.ts';
 import type { FindImage } from './bases.ts';
 import { inQuotes } from './build-error.ts';
 import { buildImage, CACHE } from './build-image.ts';
@@ -54,6 +55,11 @@ export function* dockerBuild(argv: readonly string[], io: Io<TerminalWorld>): Ru
   });
   if (image === undefined) return 1;
   yield* keepImage({ id: image.id, names, content: image });
+  const refusal = has('push') ? yield* part('image-commands').pushImages(io, names, (text) => io.err(text)) : undefined;
+  if (refusal !== undefined) {
+    io.err(`ERROR: failed to build: failed to solve: failed to push ${names[0]}: ${refusal}`);
+    return 1;
+  }
   const idFile = value('iidfile');
   if (idFile) io.world.writeFile(io.path(idFile), image.id, false);
   return shown === 'quiet' ? print(io, [image.id]) : 0;
@@ -82,9 +88,10 @@ function problemOf({ operands, value, values }: CommandLine): string | undefined
 
 function* imageFinder(pullsAlways: boolean): Run<FindImage> {
   const images = pullsAlways ? [] : yield* localImages();
+  const { pushed } = yield* registries();
   return (name) => {
-    const found = images.find(({ names }) => names.includes(name));
-    return found && { content: found.content, isRemote: false };
+    const found = [...images, ...pushed].find(({ names }) => names.includes(name));
+    return found && { content: found.content, isRemote: !images.includes(found) };
   };
 }
 

@@ -1,5 +1,7 @@
 /** `docker run` and `docker create`. Source: docker/cli cli/command/container/run.go and create.go at v29 */
+
 import { parseImageReference } from '../../../components/runtime/image-reference.ts';
+import { part } from '../../../kernel/parts.ts';
 import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { print } from '../../../os/shell/tools/io.ts';
@@ -12,7 +14,6 @@ import { codeOf } from '../daemon/lifecycle.ts';
 import { findImage, type LocalImage, localImages } from '../local-images.ts';
 import { askDaemon, attach, NO_TERMINAL } from './client.ts';
 import { readSpec } from './options.ts';
-import { pullForRun } from './pull.ts';
 
 export function* run(io: Io<TerminalWorld>, line: CommandLine, command: 'run' | 'create'): Run {
   if (line.operands.length === 0)
@@ -53,5 +54,7 @@ function* imageFor(io: Io<TerminalWorld>, { has, value }: CommandLine, wanted: s
   const name = parsed.name.replace(/^docker\.io\/(library\/)?/, '');
   if (policy === 'never') throw new DaemonError(`No such image: ${name}`);
   if (policy === 'missing' && !has('quiet')) io.err(`Unable to find image '${name}' locally`);
-  return yield* pullForRun(io, wanted, has('quiet'));
+  const pulled = yield* part('image-commands').pullImage(io, wanted, (text) => has('quiet') || io.err(text));
+  if (typeof pulled === 'string') throw new DaemonError(pulled);
+  return pulled;
 }

@@ -12,7 +12,7 @@ import type { Program, Programs } from '../../../os/shell/world.ts';
 import { editor } from './editor.ts';
 import { git } from './git.ts';
 import { open } from './open.ts';
-import { NO_BUILDS, ssh } from './ssh.ts';
+import { ssh } from './ssh.ts';
 import { fromTerminal, withinModel } from './transfer.ts';
 
 /** @translate notes */
@@ -107,7 +107,6 @@ export const PROGRAMS: Programs = {
   kind: onLaptop,
   minikube: onLaptop,
   nano: editor,
-  podman: fails(NO_BUILDS, 127),
   ssh,
   sudo,
   vi: editor,

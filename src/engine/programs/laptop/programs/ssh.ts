@@ -37,6 +37,3 @@ export function* runOnMachine(io: Io, host: string, command: string, input: stri
   io.out(out);
   return code;
 }
-
-export const NO_BUILDS =
-  'building and running images is not part of this model, but the ConfigMap orrery-images can describe what an image does.';
