@@ -165,8 +165,8 @@ describe('a program that is missing', () => {
     ['kubeseal -o yaml', 127, 'kubectl create secret generic'],
     ['sudo systemctl status kubelet', 127, 'ssh NODE'],
     ['kubectl krew install ns', 1, 'no plugins'],
-    ['docker push web', 1, 'orrery-images'],
-    ['docker pull nginx', 1, 'skip this step'],
+    ['docker save web', 1, 'kind load docker-image'],
+    ['podman build .', 127, 'with docker'],
     ['openssl s_client -connect web:443', 1, 'curl -vk'],
   ])('%s fails, and says what to do instead', (line, status, advice) =>
     expect(typeLine(cluster, line)).toEqual({ status, output: expect.stringContaining(advice) }),

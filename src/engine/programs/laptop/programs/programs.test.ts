@@ -119,7 +119,6 @@ describe('the shell of the laptop', () => {
       'mkdir kz; echo "configMapGenerator: [{name: a}]" > kz/kustomization.yaml; kustomize build kz | grep kind',
       'kind: ConfigMap',
     ],
-    ['docker build . 2>&1 | grep -c orrery-images; podman build . 2>&1 | grep -c orrery-images', '1\n1'],
     [
       'echo "172.18.0.2 shop.test" | sudo tee -a /etc/hosts >/dev/null; ping -c1 shop.test | head -1',
       'PING shop.test (172.18.0.2): 56 data bytes',
