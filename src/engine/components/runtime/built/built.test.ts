@@ -90,6 +90,11 @@ describe('a built image on a node', () => {
     expect(logOf('env', '--image app:1 --env WORD=pod --command -- printenv WORD')).toBe('pod');
   });
 
+  it('does not run as root with an account that the model does not know of its base', () => {
+    load('guest:1', imageFrom('ruby:3', { user: 'guest', cmd: ['id', '-u'] }));
+    expect(logOf('guest', '--image guest:1')).toBe('1000');
+  });
+
   it.each([
     ['denied', { cmd: ['/start.sh'] }, 'permission denied'],
     ['uncopied', { cmd: ['./server'] }, 'no such file or directory'],

@@ -22,7 +22,26 @@ const SCRATCH = make(
   true,
 );
 
-const baseOf = ({ base }: BuiltImage): Image => (base === undefined ? SCRATCH : imageNamed(base));
+/** Roughly the compressed MB of the small variants, which people choose for their size. The catalogue has one size. */
+const VARIANTS: Readonly<Record<string, { readonly alpine: number; readonly slim?: number }>> = {
+  golang: { alpine: 65 },
+  httpd: { alpine: 21 },
+  nginx: { alpine: 22 },
+  node: { alpine: 56, slim: 78 },
+  python: { alpine: 18, slim: 44 },
+};
+
+export function baseNamed(name: string): Image {
+  const image = imageNamed(name);
+  const variant = /:.*(alpine|slim)/.exec(name)?.[1] as 'alpine' | 'slim' | undefined;
+  const sizeMB = variant && VARIANTS[image.name]?.[variant];
+  return sizeMB ? { ...image, sizeBytes: sizeMB * 1e6 } : image;
+}
+
+const baseOf = ({ base }: BuiltImage): Image => (base === undefined ? SCRATCH : baseNamed(base));
+
+/** Of a base without a known system the model does not know all accounts, but only root's is 0. */
+const ASSUMED_UID = 1000;
 
 export const sizeOfImage = (built: BuiltImage): number =>
   built.layers.reduce((sum, { sizeBytes }) => sum + sizeBytes, baseOf(built).sizeBytes);
@@ -48,7 +67,10 @@ export const imageOfBuilt = onceForEach((built: BuiltImage): Image => {
     env: { ...base.env, ...env },
     user: name || undefined,
     sizeBytes: sizeOfImage(built),
-    accounts: Object.fromEntries(users.map(([login, , uid]) => [login, Number(uid)])),
+    accounts: {
+      ...(/\D/.test(name) && built.base !== undefined && base.system === undefined && { [name]: ASSUMED_UID }),
+      ...Object.fromEntries(users.map(([login, , uid]) => [login, Number(uid)])),
+    },
     memberships: { ...Object.fromEntries(users.map(([login, , uid]) => [uid, groupsOf(login)])), ...base.memberships },
     ...(volume !== undefined && { volume }),
     base,

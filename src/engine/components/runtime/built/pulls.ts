@@ -4,10 +4,10 @@ import type { BuiltImage } from '../../../os/cri/built-image.ts';
 import type { RuntimeImage } from '../../../os/cri/images.ts';
 import type { Registries } from '../../../os/cri/registries.ts';
 import { canonicalName, type ImageReference, repositoryOf } from '../image-reference.ts';
-import { imageNamed, imageOf, noRepository, notFound, type PullError, refusalOf } from '../images.ts';
+import { imageOf, noRepository, notFound, type PullError, refusalOf } from '../images.ts';
 import { isKnownRepository } from '../registry.ts';
 import type { ContainerdState } from '../state.ts';
-import { asBuilt } from './image.ts';
+import { asBuilt, baseNamed } from './image.ts';
 import { addImage } from './store.ts';
 
 /** A digest decides, whatever tag stands before it. */
@@ -49,7 +49,7 @@ export function blobsOf({ base, layers }: BuiltImage): Blob[] {
 
 const baseBlob = (name: string): Blob => ({
   digest: `sha256:${sha256Hex(`layers of ${name}`)}`,
-  sizeBytes: imageNamed(name).sizeBytes,
+  sizeBytes: baseNamed(name).sizeBytes,
 });
 
 /** Those of an image's blobs that none of the others has. */
