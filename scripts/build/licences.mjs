@@ -59,10 +59,18 @@ function sectionOf(folder) {
     .filter((file) => NOTICE.test(file))
     .sort()
     .map(read);
+  if (texts.length === 0 && license === undefined) texts.push(...licenceInReadme(folder));
   if (texts.length === 0 && license === undefined) throw new Error(`${name} is bundled, but it names no licence.`);
   const withoutText = `The package has no licence file. Its text is at https://spdx.org/licenses/${license}.html.`;
   const by = author === undefined ? '' : `, by ${author.name ?? author}`;
   return [`${name} ${version} (${license ?? 'see below'})${by}`, ...(texts.length > 0 ? texts : [withoutText])].join(
     '\n\n',
   );
+}
+
+/** Some old packages have their licence only as the last section of their README. */
+function licenceInReadme(folder) {
+  return readdirSync(folder)
+    .filter((file) => /^readme/i.test(file))
+    .flatMap((file) => /^#+ Licen[cs]e\s+(.+)/ims.exec(readFileSync(join(folder, file), 'utf8'))?.[1].trim() ?? []);
 }
