@@ -68,7 +68,25 @@ export async function guestModule(id) {
     writeFileSync(`${cacheOf(name)}.${process.pid}`, text);
     renameSync(`${cacheOf(name)}.${process.pid}`, cacheOf(name));
   }
-  return `export default ${JSON.stringify(cached(name).code)};`;
+  const { code } = cached(name);
+  return `export default ${JSON.stringify(name === 'layer' ? `${code}\n// ${buildOfMachine()}` : code)};`;
+}
+
+/**
+ * A saved process is recognised by the layer's text. It also depends on the packages, the interpreter and the code around
+ * it, so the text ends with a hash of those.
+ */
+function buildOfMachine() {
+  const folders = ['programs/node/guest', 'programs/node/machine', 'os/javascript'].map((one) => `src/engine/${one}`);
+  const sourcesIn = (folder) =>
+    readdirSync(join(ROOT, folder))
+      .filter((file) => file.endsWith('.ts') && !/^test-|\.test\.ts$/.test(file))
+      .sort()
+      .map((file) => `${folder}/${file}`);
+  const files = ['package-lock.json', 'scripts/run/node-guest.mjs', 'scripts/run/quickjs.mjs'];
+  const hash = createHash('sha1');
+  for (const file of [...files, ...folders.flatMap(sourcesIn)]) hash.update(readFileSync(join(ROOT, file)));
+  return hash.digest('hex');
 }
 
 /** The files that went into a module, which are many if it is one of these scripts. Their licences apply to it. */

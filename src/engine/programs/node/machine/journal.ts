@@ -24,22 +24,27 @@ const WRITES: Readonly<Record<string, Call>> = {
 /** The model's clock stands still during an input. Code that reads it this often is waiting for it to move. */
 const READS_OF_A_STILL_CLOCK = 10_000;
 
+const isOncePerInput = ({ name }: Answer): boolean => name === 'now' || name === 'random';
+
 export class Journal {
   readonly answers: Answer[] = [];
   /** See fields.ts. */
   readonly fieldsRead = new Set<string>();
   hasWritten = false;
   private readonly source: NodeSystem | readonly Answer[];
+  /** In a replay, the recorded answers that are still to come, the next one last. */
+  private readonly unasked: Answer[] | undefined;
   private time: number | undefined;
   private clockReads = 0;
   private dice: Stream | undefined;
 
   constructor(source: NodeSystem | readonly Answer[]) {
     this.source = source;
+    this.unasked = 'now' in source ? undefined : source.filter((one) => !isOncePerInput(one)).reverse();
   }
 
   static knows(name: string): boolean {
-    return name === 'now' || name === 'random' || Object.hasOwn(READS, name) || Object.hasOwn(WRITES, name);
+    return isOncePerInput({ name }) || Object.hasOwn(READS, name) || Object.hasOwn(WRITES, name);
   }
 
   call(name: string, args: readonly Argument[]): string | undefined {
@@ -71,9 +76,11 @@ export class Journal {
       answers.push(text === undefined ? question : { ...question, text });
       return text;
     }
-    const recorded = source[answers.length];
+    // A package that has moved into the base no longer reads the clock when it loads, so that may come in another order.
+    const recorded = isOncePerInput(question)
+      ? source.find(({ name }) => name === question.name)
+      : this.unasked?.pop();
     assert(recorded?.name === question.name, `a Node.js process has called ${question.name} only in its replay`);
-    answers.push(recorded);
     return recorded.text;
   }
 }

@@ -5,7 +5,7 @@
 
 export const LIMITS = {
   /** For one input. Express loads in 19 million steps, and the first page of Pug takes 82 million. */
-  steps: 300_000_000,
+  steps: 150_000_000,
   memoryMiB: 64,
   /** More than the calls that scripts/run/quickjs.mjs allows ordinarily need. */
   stackKiB: 256,

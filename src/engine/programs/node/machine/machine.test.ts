@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { forgetParts, partMissedIn } from '../../../kernel/parts.ts';
 import { loadAllParts } from '../../../parts.ts';
 import type { NodeOutput, NodeRequest } from '../protocol.ts';
-import { BROKEN, TOO_DEEP, TOO_LARGE, TOO_MUCH } from './limits.ts';
+import { BROKEN, TOO_DEEP, TOO_LARGE, TOO_LONG, TOO_MUCH } from './limits.ts';
 import type { Advanced } from './machine.ts';
 import type { NodeMemory } from './memory.ts';
 import { newMachine, newSystem, request, start, type TestSystem } from './test-machine.ts';
@@ -96,6 +96,15 @@ describe('limits', () => {
   ])('%s ends the process and keeps its log', (code, limit) => {
     expect(run(`log('before'); ${code}`)).toMatchObject({ limit, exitCode: 1, printed: [{ text: 'before' }] });
     expect(logOf('log(1)')).toEqual(['1']);
+  });
+
+  test.each([
+    'for (;;) try { for (;;); } catch {}',
+    '(async () => { for (;;) await 0; })()',
+    "for (const text = 'x'.repeat(1e6); ; ) host('same', text)",
+    'Array(2 ** 32 - 1).includes(1)',
+  ])('stop %s', { tags: 'long' }, (code) => {
+    expect(run(code)).toMatchObject({ limit: TOO_LONG, exitCode: 1 });
   });
 
   test('bound one output', () => {
@@ -250,6 +259,21 @@ describe('a process as a value', () => {
     const { memory, steps } = machine.advance(undefined, start(APP), newSystem());
     expect(memory.packages).toEqual(['large']);
     expect(steps).toBeLessThan(100_000);
+  });
+
+  test('moves to another base for a package that it loads later, and repeats no write', () => {
+    const system = newSystem();
+    const ask = serve(
+      `const times = [];
+      handle = ({ path }) => {
+        if (path === '/late') return [require('late').id, times];
+        host('writeFile', '/log', times.push(Date.now()), 1);
+      }`,
+      system,
+    );
+    for (system.time = 1; system.time < 4; system.time++) ask();
+    const last = ask('/late');
+    expect([bodyOf(last), last.memory.packages, system.files['/log']]).toEqual(['late,1,2,3', ['late'], '123']);
   });
 
   test('meets the error of a package that cannot be loaded', () => {

@@ -29,10 +29,10 @@ interface Run extends Ran {
 /** A tail becomes pages when it reaches any of these, which bound the time of a replay and the size of a snapshot. */
 const LONGEST_TAIL = { entries: 100, steps: 150_000_000, characters: 2_000_000 } as const;
 
-/** Each package in the base costs a new start. */
+/** Each package in the base costs a replay. */
 const MOST_PRELOADED = 8;
 
-/** Abandons a start, so that it can begin again from a base with this package. */
+/** Abandons an input, so that it can begin again from a base with this package. */
 class PackageWanted extends Error {}
 
 export class Machine {
@@ -50,7 +50,7 @@ export class Machine {
   }
 
   advance(memory: NodeMemory | undefined, input: NodeInput, system: NodeSystem): Advanced {
-    if (memory === undefined) return this.start(input, system);
+    if (memory === undefined) return this.run(this.unstarted([]), input, system);
     if (memory.exitCode !== undefined) return { memory, output: { ...NO_OUTPUT, exitCode: memory.exitCode }, steps: 0 };
     const known = findKnown(memory, input, system);
     if (known) {
@@ -59,33 +59,34 @@ export class Machine {
       const isSame = tail === memory.tail && credit === memory.credit;
       return { memory: isSame ? memory : { ...memory, tail, credit }, output: JSON.parse(known.output), steps: 0 };
     }
-    return this.after(memory, this.run(memory, input, new Journal(system)));
+    return this.run(memory, input, system);
   }
 
-  /** Replicas and later versions of an app share the base with its packages, which only running it can name. */
-  private start(input: NodeInput, system: NodeSystem): Advanced {
-    for (let packages: readonly string[] = []; ; ) {
-      const origin = { id: digestOf(this.build, ...packages), bytes: 0 };
-      const memory = { build: this.build, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
-      const journal = new Journal(system);
-      const onPackage = (id: string): void => {
-        if (!journal.hasWritten && !packages.includes(id) && packages.length < MOST_PRELOADED)
-          throw new PackageWanted(id);
-      };
-      try {
-        return this.after(memory, this.run(memory, input, journal, onPackage));
-      } catch (error) {
-        if (!(error instanceof PackageWanted)) throw error;
-        packages = [...packages, error.message];
-      }
-    }
+  private unstarted(packages: readonly string[]): NodeMemory {
+    const origin = { id: digestOf(this.build, ...packages), bytes: 0 };
+    return { build: this.build, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
   }
 
-  private run(memory: NodeMemory, input: NodeInput, journal: Journal, onPackage?: (id: string) => void): Run {
+  /**
+   * Replicas and later versions of an app share the base with its packages, which only running it can name. So a process
+   * that asks for one moves to a base that has it, unless it has pages or the input cannot be taken back.
+   */
+  private run(memory: NodeMemory, input: NodeInput, system: NodeSystem): Advanced {
+    const { packages, origin } = memory;
     const text = JSON.stringify(input);
+    const journal = new Journal(system);
+    const onPackage = (id: string): void => {
+      const canMove = !origin.pages && !journal.hasWritten && packages.length < MOST_PRELOADED;
+      if (canMove && !packages.includes(id)) throw new PackageWanted(id);
+    };
     this.swapper ??= new Swapper(this.guest);
     this.swapper.load(memory);
-    return { input, text, journal, ...this.swapper.runner.run(text, journal, onPackage) };
+    try {
+      return this.after(memory, { input, text, journal, ...this.swapper.runner.run(text, journal, onPackage) });
+    } catch (error) {
+      if (!(error instanceof PackageWanted)) throw error;
+      return this.run(withTailOf(memory, this.unstarted([...packages, error.message])), input, system);
+    }
   }
 
   /** The value of the process in the interpreter, which has just run an input. */
@@ -107,6 +108,14 @@ export class Machine {
     swapper.hold(lastPointOf(renewed).id);
     return { memory: renewed, output, steps };
   }
+}
+
+/** Fingerprints do not hold on another base. */
+function withTailOf({ tail }: NodeMemory, unstarted: NodeMemory): NodeMemory {
+  let memory = unstarted;
+  for (const { input, answers, steps, bytes } of tail)
+    memory = { ...memory, tail: withEntry(memory, { input, answers, steps, bytes }) };
+  return memory;
 }
 
 function recordingOf({ text, journal, steps }: Run, runner: Runner): Recording {
