@@ -77,9 +77,7 @@ export class Journal {
       return text;
     }
     // A package that has moved into the base no longer reads the clock when it loads, so that may come in another order.
-    const recorded = isOncePerInput(question)
-      ? source.find(({ name }) => name === question.name)
-      : this.unasked?.pop();
+    const recorded = isOncePerInput(question) ? source.find(({ name }) => name === question.name) : this.unasked?.pop();
     assert(recorded?.name === question.name, `a Node.js process has called ${question.name} only in its replay`);
     return recorded.text;
   }

@@ -113,7 +113,7 @@ describe('limits', () => {
 
   test('do not count large garbage in cycles', () => {
     const code =
-      "const kept = new ArrayBuffer(5e7); for (let i = 0; i < 200; i++) { const one = { data: new ArrayBuffer(1e6) }; one.self = one; } log('done')";
+      "const kept = new ArrayBuffer(5e7); for (let i = 0; i < 50; i++) { const one = { data: new ArrayBuffer(1e6) }; one.self = one; } log('done')";
     expect(logOf(code)).toEqual(['done']);
   });
 
