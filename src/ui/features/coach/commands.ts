@@ -29,8 +29,11 @@ const VERBS: Readonly<Record<Habit, RegExp>> = {
 
 const CALL = /^\s*(?:sudo +)?(docker|podman|kubectl|k)\b[ -]*(container +(?=\w))?(\S*)/;
 
-/** Docker has only the nodes. It has refused the command, has not found the container, or has listed the nodes. */
+/** Docker has refused the command, has not found the container, or has listed the nodes. */
 const NOT_AN_APP = /^(bash: )?(docker\S*|podman): |no such (container|object)|^CONTAINER ID/im;
+
+/** Whoever gets this has started a container on the laptop, or has tried to, and so means Docker. */
+const OF_LAPTOP = /^Run 'docker \w+ --help'|^[0-9a-f]{12} +(?!kindest\/|gcr\.io\/k8s-minikube\/)\S/m;
 
 /** The kubectl equivalent of a Docker command, or of a Docker verb that was given to kubectl. */
 export function habitOf(line: string, output: string): string | undefined {
@@ -41,7 +44,7 @@ export function habitOf(line: string, output: string): string | undefined {
     return habit !== 'other' && output.includes(`unknown command "${group?.trim() ?? verb}"`)
       ? TEXT.habits[habit]
       : undefined;
-  return NOT_AN_APP.test(output) ? TEXT.habits[habit] : undefined;
+  return NOT_AN_APP.test(output) && !OF_LAPTOP.test(output) ? TEXT.habits[habit] : undefined;
 }
 
 /** kubectl's error for one of these flags. It names the first that it does not know. */

@@ -71,8 +71,7 @@ export function* runOwnCommand(argv: readonly string[], io: Io<TerminalWorld>): 
     case 'network rm':
       return yield* forEach(io, operands, (wanted) => removeNetwork(io, wanted, has('force')));
     default:
-      // Its question waits for a line of the shell, which is no call of the laptop.
-      return yield* prune(io, line) as Run;
+      return yield* prune(io, line);
   }
 }
 

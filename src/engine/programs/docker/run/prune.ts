@@ -1,9 +1,10 @@
 /** The `prune` of containers, volumes and networks. Source: docker/cli cli/command/{container,volume,network}/prune.go */
 import { print } from '../../../os/shell/tools/io.ts';
 import type { CommandLine } from '../../../os/shell/tools/usage.ts';
-import type { Io, Run as Waiting } from '../../../os/shell/world.ts';
-import type { Run } from '../../laptop/program.ts';
-import { ask } from '../../utilities/question.ts';
+import type { Io } from '../../../os/shell/world.ts';
+import type { Run, TerminalWorld } from '../../laptop/program.ts';
+import { confirm } from '../../node-tools/confirm.ts';
+import { fail } from '../../node-tools/tool.ts';
 import { isAnonymous } from '../daemon/volumes.ts';
 import { humanSize } from '../format.ts';
 import { addressIn, createdNetworks, laptopContainers } from '../laptop-containers.ts';
@@ -59,10 +60,10 @@ function warningOf({ command, has }: CommandLine): string {
   return `${has('all') ? 'all' : 'anonymous'} local volumes not used by at least one container`;
 }
 
-export function* prune(io: Io, line: CommandLine): Waiting<number> {
+export function* prune(io: Io<TerminalWorld>, line: CommandLine): Run {
   const { command, has } = line;
   const question = `WARNING! This will remove ${warningOf(line)}.\nAre you sure you want to continue? [y/N] `;
-  if (!has('force') && (yield* ask(io, question))?.trim().toLowerCase() !== 'y') return 0;
+  if (!has('force') && !(yield* confirm(io, question))) return fail(io, `${command} has been cancelled`);
   const freed = yield* (PRUNINGS[command] as Pruning)(io, line);
   return command === 'network prune' ? 0 : print(io, [`Total reclaimed space: ${humanSize(freed)}`]);
 }

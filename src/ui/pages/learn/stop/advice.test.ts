@@ -30,6 +30,7 @@ it.each([
   ['docker container ls', habits.ps],
   ['docker exec -it shop sh', habits.exec],
   ['docker-compose up', habits.up],
+  ['docker run --rm hello-world', habits.run],
   ['kubectl run -d shop --image=nginx', slips.detach],
   ['kubectl run shop -p 80:80 --image=nginx', slips.publish],
   ['kubectl run shop -e A=b --image=nginx', slips.variable],

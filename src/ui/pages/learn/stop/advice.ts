@@ -59,6 +59,12 @@ function missingEventsOf({ solution = [] }: Task, line: string, output: string):
   return needsEvents && hasDescribedPods && !output.includes('Events:') ? TEXT.noEvents : undefined;
 }
 
+/** `docker run` works, but on the laptop, where it does nothing for a task about the cluster. */
+function besideClusterOf({ solution = [] }: Task, line: string): string | undefined {
+  const needsDocker = solution.some((step) => typeof step === 'string' && /\bdocker\b/.test(step));
+  return !needsDocker && /^\s*(sudo +)?docker +(container +)?run\b/.test(line) ? TEXT.habits.run : undefined;
+}
+
 /** Chooses what to say about an open task. What is about the reader's latest act comes before a hint about the cluster. */
 export function adviceOn(
   task: Task,
@@ -81,6 +87,7 @@ export function adviceOn(
   if (applied === undefined && (edited === undefined || drafts[edited]?.editedAfter !== line)) {
     const own =
       habitOf(line, output) ??
+      besideClusterOf(task, line) ??
       missingEventsOf(task, line, output) ??
       (error && (slipOf(line, output, pods) ?? mistake));
     if (own) return { text: answer ?? own, error, isReply: true };
