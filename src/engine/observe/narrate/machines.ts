@@ -36,7 +36,7 @@ export function onMachine(message: Message, past: Past): Partial<Observation>[] 
     case 'machineNews':
       return body.fact ? [{ what: 'machine-news', by: body.about ?? from, fact: body.fact }] : [];
     case 'start':
-      return componentOf(to) === 'cni' ? [] : [{ what: 'process-started' }];
+      return /^(cni|dockerd)@/.test(to) ? [] : [{ what: 'process-started' }];
     case 'processExited': {
       const shown = { component: componentOf(from), objects: [] };
       return [{ what: 'process-ended', by: body.address, caption: ended(message, body, past), shown }];

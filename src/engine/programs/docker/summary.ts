@@ -33,11 +33,13 @@ export interface Summary {
   readonly mounts: readonly string[];
 }
 
-/** Oldest first. */
-export const summariesOf = (host: DockerHost, now: number, images: readonly LocalImage[]): Summary[] => [
-  ...host.containers.map((one) => ofNode(host, one, now)),
-  ...host.own.map((one) => ofOwn(one, images, now)),
-];
+/** Oldest first. The nodes stay together, in their own order. */
+export function summariesOf(host: DockerHost, now: number, images: readonly LocalImage[]): Summary[] {
+  const nodes = host.containers.map((one) => ofNode(host, one, now));
+  const own = host.own.map((one) => ofOwn(one, images, now));
+  const older = own.filter(({ createdAt }) => createdAt < (nodes[0]?.createdAt ?? 0));
+  return [...older, ...nodes, ...own.slice(older.length)];
+}
 
 function ofNode(host: DockerHost, one: NodeContainer, now: number): Summary {
   const { id, name, createdAt, state, exitCode, startedAt = 0, outages } = one;

@@ -122,7 +122,8 @@ function configOf(name: string, spec: ContainerSpec, exposed: readonly string[])
     ...((isInteractive || hasTty) && { stdin: isInteractive && !isDetached ? 'once' : 'open' }),
     ...(isInteractive && !hasTty && { isPipe: true }),
     ...(isTask && { isTask }),
-    ...(spec.isReadOnly && { security: { isReadOnly: true } }),
+    // The number of `--user` is looked up at each start. Until then, any number keeps the image's own user out.
+    security: { ...(spec.isReadOnly && { isReadOnly: true }), ...(spec.user && { uid: 0 }) },
     linux: {
       cpuRequestMillis: 0,
       cpuLimitMillis: cpuMillis,

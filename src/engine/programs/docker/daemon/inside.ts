@@ -4,13 +4,13 @@ import { timeOf } from '../../../api/time.ts';
 import { filesOf, userOf } from '../../../components/runtime/files.ts';
 import { dropLog, readLog } from '../../../components/runtime/logs.ts';
 import type { Container } from '../../../components/runtime/state.ts';
-import type { ContainerConfig } from '../../../os/cri/messages.ts';
 import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { putFile } from '../../../os/shell/disk.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { transfer } from '../../node-tools/copied-files.ts';
 import { tell } from './runtime.ts';
 import { CLIENT, containerOf, type Daemon, type Handler, rowOf } from './state.ts';
+import { asUser } from './users.ts';
 import { homeOf } from './volumes.ts';
 
 /** Of the runs before a container's latest one. */
@@ -78,7 +78,7 @@ export const exec: Handler<'exec'> = (daemon, asked, requestId) => {
   if (state === 'restarting') throw new Failure(`Container ${id} is restarting, wait until the container is running`);
   if (state !== 'running') throw new Failure(`container ${id} is not running`);
   const row = rowOf(daemon, id);
-  if (user && securityOf(daemon, row, user).uid !== userOf(row).uid)
+  if (user && asUser(daemon, row, user).security?.uid !== userOf(row).uid)
     throw new NotModelled("a command as another user than its container's");
   if (cwd !== undefined && !cwd.startsWith('/')) throw new Failure(`${EXEC_FAILED}Cwd must be an absolute path`);
   if (cwd !== undefined && !filesOf(daemon.state.runtime, row).list(cwd))
@@ -96,24 +96,6 @@ export const exec: Handler<'exec'> = (daemon, asked, requestId) => {
 };
 
 const EXEC_FAILED = 'OCI runtime exec failed: exec failed: ';
-
-/** For `--user NAME|UID[:GROUP|GID]`, by the container's own /etc/passwd and /etc/group. */
-export function securityOf(daemon: Daemon, row: Container, user: string): NonNullable<ContainerConfig['security']> {
-  const files = filesOf(daemon.state.runtime, row);
-  const find = (path: string, wanted: string): string[] | undefined =>
-    (files.readFile(path) ?? '')
-      .split('\n')
-      .map((line) => line.split(':'))
-      .find(([name, , id]) => id !== undefined && (name === wanted || id === wanted));
-  const [name = '', group = ''] = user.split(':');
-  const account = find('/etc/passwd', name || '0');
-  const uid = /^\d*$/.test(name) || name === 'root' ? Number(name) || 0 : account?.[2];
-  const gid = group === '' ? (account?.[3] ?? 0) : /^\d+$/.test(group) ? group : find('/etc/group', group)?.[2];
-  if (uid === undefined && files.mayHave('/etc/passwd')) throw new NotModelled(`the user ${name} of this image`);
-  if (uid === undefined) throw new Failure(`unable to find user ${name}: no matching entries in passwd file`);
-  if (gid === undefined) throw new Failure(`unable to find group ${group}: no matching entries in group file`);
-  return { ...row.config.security, uid: Number(uid), gid: Number(gid) };
-}
 
 export const copy: Handler<'copy'> = (daemon, { id, ...asked }) => {
   const row = rowOf(daemon, id);

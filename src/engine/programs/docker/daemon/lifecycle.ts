@@ -7,7 +7,7 @@ import type { ContainerStatus, StartContainerResponse } from '../../../os/cri/me
 import { bytesBelow, removeTree } from '../../../os/shell/disk.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import type { LaptopContainer } from '../laptop-containers.ts';
-import { follow, keepLog, securityOf } from './inside.ts';
+import { follow, keepLog } from './inside.ts';
 import { plugIn, unplug } from './networks.ts';
 import { publish } from './ports.ts';
 import { tell } from './runtime.ts';
@@ -21,6 +21,7 @@ import {
   rowOf,
   update,
 } from './state.ts';
+import { asUser } from './users.ts';
 import { emptyTmpfs, homeOf, isAnonymous, removeVolume, usersOfVolume } from './volumes.ts';
 
 /** What a start takes beside the runtime's own work: the network, its rules and the proxy of each port. */
@@ -80,7 +81,7 @@ export function codeOf(error: string, usual: number): number {
 function renewed(daemon: Daemon, { id, spec }: LaptopContainer): Container {
   const row = rowOf(daemon, id);
   const { podSandboxId, podUid, createdAt, image, imageRef, program } = row;
-  const config = spec.user ? { ...row.config, security: securityOf(daemon, row, spec.user) } : row.config;
+  const config = spec.user ? asUser(daemon, row, spec.user) : row.config;
   keepLog(daemon, row);
   const unstarted = { state: 'CREATED', startedAt: 0, upSince: 0, finishedAt: 0, exitCode: 0, waits: 0 } as const;
   return {

@@ -161,6 +161,23 @@ it("resolves names only within a user's network, and never the cluster's", () =>
   expect(run('docker network rm shop')).toContain('has active endpoints');
 });
 
+it('runs a built image by its ENTRYPOINT, CMD and USER, and keeps it when its tag moves on', () => {
+  const { run } = laptop();
+  const build = (word: string): string =>
+    run(
+      `printf 'FROM alpine\\nRUN adduser -D bob\\nUSER bob\\nENTRYPOINT ["echo"]\\nCMD ["${word}"]' > Dockerfile; docker build -q -t say .`,
+    );
+  const id = build('one');
+  expect(run('docker run --name old say; docker run --rm say other; docker run --rm --entrypoint whoami say')).toBe(
+    'one\nother\nbob',
+  );
+  expect(run("docker run --rm -u root --entrypoint '' say printenv HOME")).toBe('/root');
+  build('two');
+  expect(run('docker start -a old; docker ps -l --format {{.Image}}; docker run say')).toBe(
+    `one\n${id.slice(7, 19)}\ntwo`,
+  );
+});
+
 it('goes on alike in a fork, after JSON, and without the cluster', () => {
   const { cluster, run, press } = laptop();
   run('mkdir site; docker run -d -p 80:80 -v ./site:/usr/share/nginx/html nginx');
@@ -173,4 +190,11 @@ it('goes on alike in a fork, after JSON, and without the cluster', () => {
   expect(page).toMatch(/^\w{12}$/);
   expect(others).toEqual([page, page]);
   expect(run('kind delete cluster 2>/dev/null; curl localhost; docker ps --format {{.Image}}')).toBe(`${page}\nnginx`);
+});
+
+it('works beside a cluster in a cloud, whose nodes are no containers', () => {
+  const { run } = laptop(createCluster({ seed: 1, workers: 1, profile: 'cloud' }));
+  run('docker run -d --name web -p 8080:80 nginx');
+  expect(run('docker ps --format {{.Names}}; curl -so /dev/null -w %{http_code} localhost:8080')).toBe('web\n200');
+  expect(run('docker run --rm --add-host shop:host-gateway nginx curl -s shop:8080')).toContain('Welcome to nginx!');
 });
