@@ -66,13 +66,14 @@ function toBridge(daemon: Daemon, { body, delayMs }: Send): void {
   if (body.type === 'portForwardResponse') answerContainer(daemon, body);
   if (body.type === 'machineRequest') {
     const { requestId, caller } = body;
-    const result = { out: '', err: `${OWN_PREFIX}${NO_NODE}\n`, code: 1 };
+    const result = {
+      out: '',
+      err: `${OWN_PREFIX}this tool needs a node, and the container runs on the laptop.\n`,
+      code: 1,
+    };
     tell(daemon, { type: 'machineResponse', reply: true, requestId, result, ...(caller && { caller }) });
   }
 }
-
-/** @translate notes */
-const NO_NODE = 'this tool needs a node, and the container runs on the laptop.';
 
 function answerContainer(daemon: Daemon, { requestId, page }: PortForwardResponse): void {
   const { address, question } = daemon.state.runtime.asks.get(String(requestId)) ?? {};
