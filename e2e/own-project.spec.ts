@@ -1,0 +1,33 @@
+import { expect, type Page, test } from '@playwright/test';
+import { add } from './acts.ts';
+import { pane } from './dock.ts';
+import { button } from './locators.ts';
+import { like, pattern, say } from './words.ts';
+
+/** Runs the offered commands, each of which appears once the one before it has succeeded. */
+async function runOffered(page: Page, ...starts: readonly string[]): Promise<void> {
+  for (const line of starts) await button(page, pattern`^${say('terminal.runLine', { line })}`).click();
+}
+
+test('your own app is built, deployed, changed and rolled out', { tag: '@long' }, async ({ page }) => {
+  test.slow();
+  await page.goto('index.html?seed=1');
+  await add(page, say('free-play.add.project'));
+  await runOffered(page, 'docker build', 'kind load', 'kubectl apply', 'kubectl rollout status');
+  await expect(pane(page, 'browser')).toContainText(/Hello from hello-\w+-\w+/);
+  await expect(pane(page, 'browser')).toContainText(like('browser.answeredBy'));
+
+  await pane(page, 'editor').getByText('Hello from').click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.insertText("res.end('Changed');");
+  await runOffered(page, 'docker build');
+  await expect(page.getByRole('alert')).toContainText(say('terminal.builtWithout', { files: 'hello/server.js' }));
+  await button(page, say('terminal.saveAndBuild')).click();
+  await runOffered(page, 'kind load', 'kubectl set image', 'kubectl rollout status');
+  await expect(pane(page, 'browser')).toContainText('Changed');
+
+  await page.reload();
+  await button(pane(page, 'browser'), /NodePort hello/).click();
+  await expect(pane(page, 'browser')).toContainText('Changed');
+});
