@@ -1,6 +1,7 @@
 /** What "Your own app" in the Add menu does. */
 import { flushSync } from 'react-dom';
 import type { Node, Service } from '../../../model/api/generated/types.ts';
+import { addressOfNode } from '../../../model/network/browser-addresses.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { MEDIUM } from '../../kit/use-media.ts';
 import { attemptAll } from '../../session/cluster.ts';
@@ -20,7 +21,7 @@ const FIRST_PORT = 30080;
 /** Of the window's height. The usual dock would leave the terminal five lines. */
 const DOCK_SHARE = 0.34;
 /** The editor needs room for three tabs. */
-const PANE_SHARES = '36 35 29';
+const PANE_SHARES = '35 33 32';
 
 export async function addProject(session: Session): Promise<void> {
   const project = await newProject(session);
@@ -67,6 +68,7 @@ async function newProject(session: Session): Promise<Project> {
   const ports = services.flatMap((key) => mirror.object<Service>(key)?.spec?.ports ?? []);
   let nodePort = FIRST_PORT;
   while (ports.some((port) => port.nodePort === nodePort)) nodePort++;
-  const way = wayTo(mirror.keysOfKind('Node').flatMap((key) => mirror.object<Node>(key) ?? []));
-  return { name: freePath('hello', (name) => taken.has(name)), nodePort, way };
+  const nodes = mirror.keysOfKind('Node').flatMap((key) => mirror.object<Node>(key) ?? []);
+  const host = addressOfNode(nodes[0]) ?? 'localhost';
+  return { name: freePath('hello', (name) => taken.has(name)), host, nodePort, way: wayTo(nodes) };
 }

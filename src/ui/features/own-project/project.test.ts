@@ -11,7 +11,7 @@ it.each([
   [{}, 'aws:///zone/i-1', 'docker push registry.example.com/hello:1'],
 ])('brings the image to a node with the labels %j and the provider %s', (labels, providerID, line) => {
   const way = wayTo([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'node', labels }, spec: { providerID } }]);
-  const project = { name: 'hello', nodePort: 30080, way };
+  const project = { name: 'hello', host: '172.18.0.2', nodePort: 30080, way };
   const image = /\S*hello:1/.exec(line)?.[0];
   expect(stepOf(project, 1).line).toBe(line);
   expect(stepOf(project, 0).line).toContain(`-t ${image} `);

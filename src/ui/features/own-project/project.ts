@@ -5,6 +5,8 @@ import { sh } from '../../../model/text/shell-word.ts';
 export interface Project {
   /** Of its folder in the home directory, its image, its Deployment and its Service. */
   readonly name: string;
+  /** The address of a node. */
+  readonly host: string;
   readonly nodePort: number;
   readonly way: Way;
 }
@@ -31,7 +33,7 @@ const imageOf = ({ name, way }: Project, version: number): string =>
 
 /** Steps count from 0 and never end: each round makes a new version. */
 export function stepOf(project: Project, index: number): Step {
-  const { name, nodePort, way } = project;
+  const { name, host, nodePort, way } = project;
   const version = 1 + Math.floor(index / STEPS_IN_ROUND);
   const image = imageOf(project, version);
   const isFirst = version === 1;
@@ -43,7 +45,7 @@ export function stepOf(project: Project, index: number): Step {
       : { id: 'update', line: `kubectl set image deploy/${name} app=${image}` },
     {
       id: isFirst ? 'open' : 'reopen',
-      line: `kubectl rollout status deploy/${name} && open http://localhost:${nodePort}`,
+      line: `kubectl rollout status deploy/${name} && open http://${host}:${nodePort}`,
     },
   ];
   return steps[index % STEPS_IN_ROUND] as Step;
