@@ -5,6 +5,7 @@ import { TEXT } from '../../../own-app/wording/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
+import styles from './Import.module.css';
 import { closeImport, importStore } from './open.ts';
 import { copyWhole, MOST_PROJECT_FILES } from './project-files.ts';
 
@@ -23,11 +24,9 @@ export function CopyProject(): ReactNode {
       ({ message }: Error) => setProblem(TEXT.failed(message)),
     );
   return (
-    <div className={parts.field}>
+    <div className={styles.project}>
       <p>{TEXT.project.why}</p>
-      <div>
-        <Button onClick={copy}>{TEXT.project.copy}</Button>
-      </div>
+      <Button onClick={copy}>{TEXT.project.copy}</Button>
       {problem && (
         <p role="alert" className={parts.error}>
           {problem}
