@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { add } from './acts.ts';
 import { pane } from './dock.ts';
+import { kept } from './free-play.ts';
 import { button } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -9,7 +10,7 @@ async function runOffered(page: Page, ...starts: readonly string[]): Promise<voi
   for (const line of starts) await button(page, pattern`^${say('terminal.runLine', { line })}`).click();
 }
 
-test('your own app is built, deployed, changed and rolled out', { tag: '@long' }, async ({ page }) => {
+test('your own app is built, deployed, changed, rolled out and undone', { tag: '@long' }, async ({ page }) => {
   test.slow();
   await page.goto('index.html?seed=1');
   await add(page, say('free-play.add.project'));
@@ -27,7 +28,14 @@ test('your own app is built, deployed, changed and rolled out', { tag: '@long' }
   await runOffered(page, 'kind load', 'kubectl set image', 'kubectl rollout status');
   await expect(pane(page, 'browser')).toContainText('Changed');
 
+  await kept(page, 'set image');
   await page.reload();
   await button(pane(page, 'browser'), /NodePort hello/).click();
   await expect(pane(page, 'browser')).toContainText('Changed');
+
+  await button(page, pattern`^${say('commands.undo')}`)
+    .first()
+    .click();
+  await button(page, say('browser.reload')).click();
+  await expect(pane(page, 'browser')).toContainText('Hello from');
 });
