@@ -120,6 +120,7 @@ describe('no sentence of ours is missed', () => {
       'command.ts: advice',
       'help.ts: plugin',
       'git.ts: note',
+      'system.ts: limit',
     ]);
   });
 

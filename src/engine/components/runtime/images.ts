@@ -33,6 +33,8 @@ export function imageOf(reference: ImageReference): Image {
     if (!image) return { ...UNKNOWN_IMAGE, name, tools, hasShell: !DISTROLESS.test(`${name}:${tag}`) };
     if (/^(alpine|debian|ubuntu)$/.test(name) && (/^\d/.test(tag) || (tag === 'latest' && name !== 'ubuntu')))
       return { ...image, release: versionOf(image, tag).replace(name === 'debian' ? /\..*/ : '', '') };
+    if (name.startsWith('gcr.io/distroless/'))
+      return { ...image, hasShell: tag.includes('debug'), user: tag.includes('nonroot') ? '65532' : undefined };
     if (name === 'orrery/shop') return { ...image, ...SHOP_VERSIONS.get(tag) };
     if (name.endsWith('/echoserver') && /^1\.[0-4]$/.test(tag)) return { ...image, routes: OLD_ECHO, logs: [] };
     const system = image.system && tag.includes('alpine') ? 'alpine' : image.system;

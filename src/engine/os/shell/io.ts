@@ -15,7 +15,7 @@ export function ioOf(m: Machine, cleanup?: Cleanup, carried?: unknown): Io {
     world,
     carried,
     isLast: () => cleanup?.exits === true || (s.frames[0]?.pc !== 0 && nothingFollows(s)),
-    pid: () => (s.pid !== world.pid || isLastCommand(s, cleanup) ? s.pid : s.lastPid + 1),
+    pids: () => ({ own: s.pid !== world.pid || isLastCommand(s, cleanup) ? s.pid : s.lastPid + 1, shell: s.pid }),
     isLogged: () => streams.outs[1] === 'log' && streams.outs[2] === 'log',
     status: s.status,
     env: () => s.exported.filter((name) => name in s.vars).map((name) => `${name}=${s.vars[name]}`),

@@ -132,8 +132,8 @@ export interface Io<World extends ShellWorld = ShellWorld> {
   readonly carried: unknown;
   /** Whether the script has nothing to do after it. */
   isLast(): boolean;
-  /** Its process id. */
-  pid(): number;
+  /** Its process id, and that of the shell or the job that runs it. */
+  pids(): { readonly own: number; readonly shell: number };
   /** Whether neither of its outputs is redirected. */
   isLogged(): boolean;
   readonly status: number;

@@ -1,6 +1,7 @@
 /** A Node.js process in a container, and what one input makes of it. */
 import { deepEqual } from '../../api/share.ts';
 import { filesOf } from '../../components/runtime/files.ts';
+import { NODE } from '../../components/runtime/image-programs.ts';
 import { appendLog } from '../../components/runtime/logs.ts';
 import { neighboursOf, programsOf } from '../../components/runtime/processes.ts';
 import { LEAST_BYTES } from '../../components/runtime/software/behaviour.ts';
@@ -14,11 +15,15 @@ import type { Budgets } from './budget.ts';
 import { advance, isOfThisBuild, memoryBytesOf, type NodeMemory } from './machine/index.ts';
 import { LIMITS, TOO_MUCH } from './machine/limits.ts';
 import type { NodeCall, NodeInput, NodeOutput, NodeResponse, NodeSystem } from './protocol.ts';
-import { filesForNode, unixMs } from './system.ts';
+import { filesForNode, noteOfLimit, unixMs } from './system.ts';
 
 export interface App {
   readonly argv: readonly string[];
   readonly since: number;
+  /** The process id of the shell or the job that has started it. */
+  readonly shell: number;
+  /** The container's own script has started it, and no exec. */
+  readonly isOfContainer: boolean;
   /** Absent before its start and after its end. */
   readonly memory?: NodeMemory | undefined;
   readonly status: Status;
@@ -144,22 +149,15 @@ export function feed(place: Place, app: App, input: NodeInput): Fed {
     };
   for (const { id, response } of answered) next = withOutcome(place, next, id, response);
   if (limit) {
-    place.state.containers.set(place.id, { ...rowAt(place), limitMet: limit });
-    next = written(place, next, [{ text: `${next.partial && '\n'}${OWN_PREFIX}${limit}\n`, isError: true }]);
+    if (app.isOfContainer) place.state.containers.set(place.id, { ...rowAt(place), limitMet: limit });
+    next = written(place, next, [{ text: (next.partial && '\n') + noteOfLimit(limit), isError: true }]);
   }
   return { app: exitCode === undefined ? next : ended(next, exitCode), answered, steps };
 }
 
 function systemAt(place: Place, random: () => number): NodeSystem {
-  const { state, key, wallNow } = place;
+  const { state, wallNow } = place;
   let files: FileSystem | undefined;
-  // A process that has started at this very moment is not among the programs yet.
-  const hasPort = (row: Container, port: number): boolean =>
-    programsOf(row).some(({ program }) => program.knows !== key && program.ports.includes(port)) ||
-    Object.entries(appsOf(row)).some(
-      ([other, { status, since }]) =>
-        other !== key && since === place.now && status.listening.some((one) => one.port === port),
-    );
   return {
     ...filesForNode(() => {
       files ??= filesOf(state, rowAt(place), wallNow);
@@ -167,8 +165,21 @@ function systemAt(place: Place, random: () => number): NodeSystem {
     }),
     now: () => unixMs(wallNow),
     random,
-    isPortTaken: (port) => neighboursOf(state, rowAt(place)).some((row) => hasPort(row, port)),
+    isPortTaken: (port) => neighboursOf(state, rowAt(place)).some((row) => hasPort(row, port, place)),
   };
+}
+
+/** A container's programs are listed only after its script has run, so a Node.js process is asked itself. */
+function hasPort(row: Container, port: number, { key: own, now }: Place): boolean {
+  const programs = programsOf(row).map(({ program }) => program);
+  const isAlive = (key: string, { since }: App): boolean =>
+    since === now || programs.some(({ knows }) => knows === key);
+  return (
+    programs.some(({ answeredBy, ports }) => answeredBy !== NODE && ports.includes(port)) ||
+    Object.entries(appsOf(row)).some(
+      ([key, app]) => key !== own && isAlive(key, app) && app.status.listening.some((one) => one.port === port),
+    )
+  );
 }
 
 /** containerd cuts lines of this length. */

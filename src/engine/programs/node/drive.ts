@@ -1,17 +1,17 @@
 /** What the command `node` asks of its container's runtime. */
 import { NODE } from '../../components/runtime/image-programs.ts';
-import { imageFor } from '../../components/runtime/images.ts';
+import { imageFor, imageNamed } from '../../components/runtime/images.ts';
 import { serves } from '../../components/runtime/software/behaviour.ts';
 import type { Container, Running } from '../../components/runtime/state.ts';
 import type { ScriptContext } from '../../components/runtime/world.ts';
 import type { Env } from '../../kernel/types.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
-import { type App, appAt, ended, feed, type Place, store, written } from './app.ts';
+import { type App, appAt, appsOf, ended, feed, type Place, store, written } from './app.ts';
 import type { NodeOutput, NodeStart } from './protocol.ts';
 
 /** To start a process, or to report on one, after giving it a signal such as `TERM`. */
 export type Order =
-  | { readonly start: NodeStart; readonly argv: readonly string[]; readonly isLogged: boolean }
+  | { readonly start: NodeStart; readonly argv: readonly string[]; readonly shell: number; readonly isLogged: boolean }
   | { readonly app: string; readonly signal?: string };
 
 export interface Report {
@@ -40,13 +40,19 @@ const UNDER_NPM = 18;
 function started(
   place: Place,
   context: ScriptContext,
-  { start, argv, isLogged }: Extract<Order, { start: unknown }>,
+  { start, argv, shell, isLogged }: Extract<Order, { start: unknown }>,
 ): App {
+  // A shell runs one command at a time, so its last one is over, also if `timeout` or Ctrl-C has ended that.
+  for (const [key, other] of Object.entries(appsOf(place.state.containers.get(place.id))))
+    if (other.shell === shell && other.isOfContainer === (context.pid === 1))
+      store({ ...place, key }, ended(other, killedBy('KILL')));
   const { npm_lifecycle_script: command } = start.env;
   const script = start.pid === 1 && command !== undefined && { command, directory: start.cwd };
   const app: App = {
     argv,
     since: place.now,
+    shell,
+    isOfContainer: context.pid === 1,
     status: { listening: [], memoryBytes: 0 },
     hasNews: false,
     handles: [],
@@ -65,8 +71,12 @@ function started(
   };
   // The name of a distroless image has the version.
   const major = /distroless\/nodejs(\d+)/.exec(imageFor(context.container.config).name)?.[1];
-  const input = { ...start, ...(script && { pid: UNDER_NPM }), ...(major && { version: `v${major}.0.0` }) };
-  return { ...feed(place, app, input).app, isLogged: isLogged && context.pid === 1 };
+  const input = {
+    ...start,
+    ...(script && { pid: UNDER_NPM }),
+    ...(major && { version: `v${imageNamed(`node:${major}`).env.NODE_VERSION}` }),
+  };
+  return { ...feed(place, app, input).app, isLogged: isLogged && app.isOfContainer };
 }
 
 /** Without a handler, these do not end a Node.js process. */

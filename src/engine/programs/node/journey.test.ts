@@ -98,17 +98,13 @@ describe('an app of your own', () => {
       { 'server.js': "require('dgram').createSocket('udp4')" },
       { say: 'limit-of-orrery' },
     ],
-  ])(
-    'is diagnosed if it %s',
-    (_mistake, files, fact) => {
-      const cluster = deployed.fork();
-      ship(cluster, '2', files);
-      run(cluster, 'kubectl delete deployment hello; kubectl create deployment hello --image hello:2');
-      cluster.ask({ to: 'Service/default/hello', from: 'Pod/default/client' });
-      cluster.advance(40_000);
-      const facts = cluster.diagnosis().findings.flatMap((one) => [one.fact, ...one.details]);
-      expect(facts).toContainEqual(expect.objectContaining(fact));
-    },
-    30_000,
-  );
+  ])('is diagnosed if it %s', { tags: 'long', timeout: 30_000 }, (_mistake, files, fact) => {
+    const cluster = deployed.fork();
+    ship(cluster, '2', files);
+    run(cluster, 'kubectl delete deployment hello; kubectl create deployment hello --image hello:2');
+    cluster.ask({ to: 'Service/default/hello', from: 'Pod/default/client' });
+    cluster.advance(40_000);
+    const facts = cluster.diagnosis().findings.flatMap((one) => [one.fact, ...one.details]);
+    expect(facts).toContainEqual(expect.objectContaining(fact));
+  });
 });

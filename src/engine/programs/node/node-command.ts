@@ -1,13 +1,13 @@
 import { UNKNOWN_IMAGE } from '../../components/runtime/image.ts';
 import { serves } from '../../components/runtime/software/behaviour.ts';
 import type { ContainerWorld } from '../../components/runtime/world.ts';
-import { assume, NotModelled, OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { assume, NotModelled } from '../../os/shell/assumptions.ts';
 import { print, read } from '../../os/shell/tools/io.ts';
 import type { Io, Run } from '../../os/shell/world.ts';
 import type { Order, Report } from './drive.ts';
 import { advance } from './machine/index.ts';
 import type { NodeOutput, NodeStart, NodeSystem } from './protocol.ts';
-import { filesForNode, unixMs } from './system.ts';
+import { filesForNode, noteOfLimit, unixMs } from './system.ts';
 
 /** For an image that does not say which it has. */
 const USUAL_VERSION = '22.21.1';
@@ -32,6 +32,7 @@ export function* node(argv: readonly string[], io: Io): Run {
     if (script.trim() === '') return 0;
     args = ['-e', script, ...args.slice(1)];
   }
+  const { own: pid, shell } = io.pids();
   const start: NodeStart = {
     is: 'start',
     args,
@@ -39,11 +40,11 @@ export function* node(argv: readonly string[], io: Io): Run {
     cwd: io.cwd,
     hostname: io.world.hostname,
     address: io.world.devices?.()[0]?.address.split('/')[0] ?? '127.0.0.1',
-    pid: io.pid(),
+    pid,
     version: nodeVersionOf(io),
   };
   const hasRuntime = (io.world as Partial<ContainerWorld>).driveNode !== undefined;
-  return hasRuntime ? yield* follow(io, { start, argv, isLogged: io.isLogged() }) : yield* runToEnd(start, io);
+  return hasRuntime ? yield* follow(io, { start, argv, shell, isLogged: io.isLogged() }) : yield* runToEnd(start, io);
 }
 
 function* prompt(argv: readonly string[], { world }: Io): Run {
@@ -87,7 +88,7 @@ function* runToEnd(start: NodeStart, io: Io): Run {
   let { memory, output } = advance(undefined, start, system);
   for (let timers = 0; ; timers++) {
     show(io, output.printed);
-    if (output.limit) io.err(OWN_PREFIX + output.limit);
+    if (output.limit) io.errText(noteOfLimit(output.limit));
     if (output.exitCode !== undefined) return output.exitCode;
     if (output.calls.length > 0) throw new NotModelled('a request that Node.js sends from here');
     if (output.nextTimerAt === undefined || timers === TIMERS_MAX) break;

@@ -23,9 +23,9 @@ const CASES: Record<string, readonly [code: string, container: object, state: st
   'polite-job': [POLITE, sh("trap 'kill $pid; wait $pid; exit' TERM; node app.js & pid=$!; wait"), 'Ready'],
   distroless: [
     `${HELLO}; console.log(process.version)`,
-    { image: 'gcr.io/distroless/nodejs20-debian12', ...PROBED },
+    { image: 'gcr.io/distroless/nodejs20-debian12:nonroot', securityContext: { runAsNonRoot: true }, ...PROBED },
     'Ready',
-    'v20.',
+    'v20.19.',
   ],
   installed: [
     HELLO,
@@ -37,6 +37,11 @@ const CASES: Record<string, readonly [code: string, container: object, state: st
   'wrong-port': [HELLO.replace('3000', '8080'), PROBED, 'Running'],
   'listens-later': [`setTimeout(() => { ${HELLO} }, 3000)`, PROBED, 'Ready'],
   'port-in-use': [HELLO, sh('node app.js & sleep 1; node app.js'), 'Error 1', 'EADDRINUSE'],
+  'port-is-free-again': [
+    HELLO,
+    sh('timeout 1 node app.js; node app.js & sleep 1; kill $!; wait; node app.js', PROBED),
+    'Ready',
+  ],
   'not-copied': ['', { args: ['server.js'] }, 'Error 1', "Cannot find module '/app/server.js'"],
   ticks: ['let n = 0; setInterval(() => console.log(++n), 1000)', {}, 'Ready', '1\n2\n3\n'],
   'exits-later': ["setTimeout(() => { process.stdout.write('a'); process.exit(3); }, 2000)", {}, 'Error 3', 'a'],

@@ -1,10 +1,14 @@
 import { EPOCH_SECONDS } from '../../api/time.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { sizeOf } from '../../os/shell/bulk.ts';
 import { above, type FileSystem } from '../../os/shell/file-system.ts';
 import type { NodeSystem } from './protocol.ts';
 
 /** The time as a Node.js process reads it. */
 export const unixMs = (wallNow: number): number => Math.floor(wallNow) + EPOCH_SECONDS * 1000;
+
+/** What the log says when a process has ended at a limit of Orrery's. */
+export const noteOfLimit = (limit: string): string => `${OWN_PREFIX}${limit}\n`;
 
 /** By the words of a `refusal`. */
 const CODES: Readonly<Record<string, string>> = {
