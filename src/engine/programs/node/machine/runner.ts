@@ -72,7 +72,8 @@ export class Runner extends Interpreter {
       while (this.runNext());
       const output = this.collect();
       return { output, steps: LIMITS.steps + SPARE_FUEL - quickJS.fuelLeft() };
-    } catch (error) {
+    } catch (thrown) {
+      const error = isStackOverflow(thrown) ? new Stop(TOO_DEEP) : thrown;
       if (!(error instanceof Stop)) throw error;
       const steps = Math.min(LIMITS.steps, LIMITS.steps + SPARE_FUEL - quickJS.fuelLeft());
       return { output: this.outputAt(error), steps };
@@ -261,5 +262,9 @@ export class Runner extends Interpreter {
     this.quickJS.QTS_FreeValuePointer(this.context, value);
   }
 }
+
+/** The browser's own stack may fill up before the count of calls does. Endless recursion then still ends in the same way. */
+const isStackOverflow = (error: unknown): boolean =>
+  error instanceof Error && /^(Maximum call stack size exceeded|too much recursion)/.test(error.message);
 
 const WITHOUT_SYSTEM: Readonly<Record<string, string>> = { now: '0', random: '0.5' };
