@@ -15,8 +15,8 @@ it('names an image that was never loaded, and one that is pulled although it was
   giveImage(cluster, 'me/web', site('one'));
   expect(after('kubectl create deployment web --image me/web')).toEqual([{ say: 'image-not-loaded', ...about }]);
   expect(after('kind load docker-image me/web')).toEqual([{ say: 'image-pulled-anyway', ...about, isLatest: true }]);
-  const [repair] = [...cluster.examine().candidates.values()].flat();
-  expect(after(repair?.command ?? 'false')).toEqual([]);
+  const policy = '{"spec":{"template":{"spec":{"containers":[{"name":"web","imagePullPolicy":"IfNotPresent"}]}}}}';
+  expect(after(`kubectl patch deployment web -p '${policy}'`)).toEqual([]);
 });
 
 it('follows a rebuilt tag from the laptop to the pods', () => {
