@@ -198,3 +198,15 @@ it('works beside a cluster in a cloud, whose nodes are no containers', () => {
   expect(run('docker ps --format {{.Names}}; curl -so /dev/null -w %{http_code} localhost:8080')).toBe('web\n200');
   expect(run('docker run --rm --add-host shop:host-gateway nginx curl -s shop:8080')).toContain('Welcome to nginx!');
 });
+
+it("runs a Node.js app from the laptop's files, which begins anew when its container does", () => {
+  const { run } = laptop();
+  const app = `let count = 0;
+    const server = require("http").createServer((_, response) => response.end(String(++count))).listen(3000);
+    process.on("SIGTERM", () => server.close(() => console.log("closed")));`;
+  run(`echo '${app.replaceAll('\n', '')}' > app.js`);
+  run('docker run -d --name app -p 80:3000 -v .:/app -w /app node:22-alpine node app.js; sleep 1');
+  expect(run('curl localhost; curl localhost; echo')).toBe('12');
+  expect(run('docker stop app; docker wait app; docker logs app')).toBe('app\n0\nclosed');
+  expect(run('docker start app; sleep 1; curl localhost; echo')).toBe('app\n1');
+});
