@@ -160,6 +160,11 @@ if __name__ == "__main__":
     expect(log()).toContain("KeyError: 'WORD'");
   });
 
+  it('names a view that takes a part of its path', () => {
+    const source = FLASK.replace('"/info")\r\ndef info()', '"/<name>")\r\ndef info(name)');
+    expect(build(cluster, files(WHOLE, source)).output).toContain('orrery: line 10 of app.py (def info(name):)');
+  });
+
   it('fails without its file, and without Flask', () => {
     expect(start(files('RUN pip install flask')).log()).toContain("can't open file '/usr/src/app/app.py'");
     expect(start(files('COPY . .')).log()).toContain("ModuleNotFoundError: No module named 'flask'");

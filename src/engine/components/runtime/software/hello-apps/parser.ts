@@ -77,13 +77,13 @@ export abstract class Parser {
   }
 
   protected located(line: number, follow: Statement): Statement {
+    const place = { file: this.file, line, text: this.lines[line - 1]?.trim() ?? '' };
     return (scope) => {
       try {
-        scope.reading.countStatement();
+        scope.reading.comeTo(place);
         return follow(scope);
       } catch (error) {
-        if (error instanceof Unread)
-          error.place ??= { file: this.file, line, text: this.lines[line - 1]?.trim() ?? '' };
+        if (error instanceof Unread) error.place ??= place;
         throw error;
       }
     };

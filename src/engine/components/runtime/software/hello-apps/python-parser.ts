@@ -133,6 +133,8 @@ export class PythonParser extends Parser {
       decorators.push(this.expression());
       this.expect(';');
     }
+    const { line } = this.tokens[this.at] ?? unread();
+    const lacksArgument: Expression = (scope) => this.located(line, unread)(scope)?.returned ?? null;
     this.expect('def');
     const name = this.name();
     this.expect('(');
@@ -140,7 +142,7 @@ export class PythonParser extends Parser {
       const isRest = this.accept('*');
       const parameter = this.name();
       if (this.accept(':')) this.expression();
-      return { parameter, usual: isRest ? unread : this.accept('=') ? this.expression() : unread };
+      return { parameter, usual: !isRest && this.accept('=') ? this.expression() : lacksArgument };
     });
     if (this.accept('->')) this.expression();
     const body = this.block(column);

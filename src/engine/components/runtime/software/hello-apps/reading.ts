@@ -72,6 +72,8 @@ export class Reading {
   request = 0;
   /** The paths with which a handler has compared that of its request. */
   readonly comparedPaths = new Set<string>();
+  /** Of the statement that was begun last. */
+  place?: Place;
   private statements = 0;
   private calls = 0;
 
@@ -86,7 +88,8 @@ export class Reading {
     return null;
   }
 
-  countStatement(): void {
+  comeTo(place: Place): void {
+    this.place = place;
     if (++this.statements > STATEMENTS_MAX) unread();
   }
 

@@ -62,7 +62,7 @@ export function routesOf(reading: Reading, handlers: readonly Handler[], fallbac
       return { ...matches, status, body: asTemplate(body), headers, ...(log && { log }) };
     } catch (error) {
       if (!(error instanceof Unread)) throw error;
-      const place = error.place ?? fallback;
+      const place = error.place ?? reading.place ?? fallback;
       result.unread ??= place;
       const sentence = sentenceOf({ unknown: lineOf(place), outcome: 'this answer stands in for that of the app' });
       return { ...matches, body: asTemplate(`${OWN_PREFIX}${sentence}\n`), headers: STAND_IN };
