@@ -117,7 +117,13 @@ describe('no sentence of ours is missed', () => {
     );
     expect(passedOn, 'mark the words with @translate where they are written, and add their use here').toEqual([
       'logs.ts: sentence',
+      'flask.ts: NO_STATIC_FILES',
+      'index.ts: ADVICE',
+      'index.ts: ADVICE',
+      'server.ts: sentence',
       'command.ts: advice',
+      'app-notes.ts: FILL_IN',
+      'build-image.ts: note',
       'help.ts: plugin',
       'git.ts: note',
       'system.ts: limit',
