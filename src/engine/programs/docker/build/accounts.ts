@@ -4,6 +4,7 @@ import type { FileSystem, User } from '../../../os/shell/file-system.ts';
 import { linesOf } from '../../../os/shell/tools/io.ts';
 import { type Options, optionsOf, splitWords } from '../../../os/shell/tools/options.ts';
 import type { Io, Programs } from '../../../os/shell/world.ts';
+import { type Refusals, refusalsOf } from './account-refusals.ts';
 
 type Database = 'passwd' | 'group';
 type Files = Pick<FileSystem, 'readFile'>;
@@ -44,7 +45,6 @@ export function ownerOf(files: Files, setting: string): Owner {
   return { uid, gid: isNumber(user) ? uid : Number(entryOf(files, 'passwd', user)?.[3] ?? 0) };
 }
 
-/** Source: busybox loginutils/adduser.c and addgroup.c, shadow's useradd(8) and groupadd(8), Debian's adduser(8) */
 export const accountTools: Programs = {
   addgroup,
   groupadd: addgroup,
@@ -54,7 +54,7 @@ export const accountTools: Programs = {
     if (group !== undefined) return join(io, name, [group]);
     const isSystem = options.has('S', 'system');
     const isWithoutOwnGroup = isSystem && !options.has('group');
-    return addUser(io, name, {
+    return addUser(io, refusalsOf(argv, io), name, {
       uid: options.value('u', 'uid'),
       group: options.value('G', 'ingroup', 'gid') ?? (isWithoutOwnGroup ? NO_GROUP : undefined),
       firstId: isSystem ? 100 : 1000,
@@ -66,7 +66,7 @@ export const accountTools: Programs = {
   useradd(argv, io) {
     const options = read(argv, io, 'b c comment d home-dir home e f g gid G groups k K p password s shell u uid');
     const [name = ''] = options.operands;
-    addUser(io, name, {
+    addUser(io, refusalsOf(argv, io), name, {
       uid: options.value('u', 'uid'),
       group: options.value('g', 'gid'),
       firstId: options.has('r', 'system') ? LAST_SYSTEM_ID : 1000,
@@ -82,9 +82,9 @@ export const accountTools: Programs = {
 const LAST_SYSTEM_ID = 999;
 const NO_GROUP = '65534';
 
-function read([, ...words]: readonly string[], io: Io, valued: string): Options {
-  const { given, operands } = splitWords(words, (name) => valued.split(' ').includes(name), false);
-  if (io.world.user.uid !== 0) throw new Failure('permission denied (are you root?)');
+function read(argv: readonly string[], io: Io, valued: string): Options {
+  const { given, operands } = splitWords(argv.slice(1), (name) => valued.split(' ').includes(name), false);
+  if (io.world.user.uid !== 0) throw new Failure(refusalsOf(argv, io).notRoot);
   if (operands.length === 0) throw new Failure('a name is required', 2);
   return optionsOf(given, operands);
 }
@@ -95,18 +95,24 @@ function addgroup(argv: readonly string[], io: Io): number {
   if (group !== undefined) return join(io, name, [group]);
   if (has('f', 'force') && entryOf(io.world, 'group', name)) return 0;
   const firstSystemId = argv[0] === 'groupadd' ? LAST_SYSTEM_ID : 101;
-  const id = newId(io, 'group', name, value('g', 'gid'), has('S', 'r', 'system') ? firstSystemId : 1000);
+  const first = has('S', 'r', 'system') ? firstSystemId : 1000;
+  const id = newId(io, refusalsOf(argv, io), 'group', name, value('g', 'gid'), first);
   io.world.writeFile('/etc/group', `${name}:x:${id}:\n`, true);
   return 0;
 }
 
-function newId({ world }: Io, database: Database, name: string, wanted: string | undefined, first: number): number {
-  const [kind, number] = database === 'passwd' ? ['user', 'uid'] : ['group', 'gid'];
-  const taken = world.isBusybox ? 'in use' : 'already exists';
-  if (entryOf(world, database, name)) throw new Failure(`${kind} '${name}' ${taken}`, world.isBusybox ? 1 : 9);
+function newId(
+  { world }: Io,
+  refusals: Refusals,
+  database: Database,
+  name: string,
+  wanted: string | undefined,
+  first: number,
+): number {
+  const kind = database === 'passwd' ? 'user' : 'group';
+  if (entryOf(world, database, name)) throw refusals.nameTaken(kind, name);
   if (wanted !== undefined && !isNumber(wanted)) throw new Failure(`invalid number '${wanted}'`);
-  if (wanted !== undefined && entryOf(world, database, wanted))
-    throw new Failure(`${number} '${wanted}' ${taken}`, world.isBusybox ? 1 : 4);
+  if (wanted !== undefined && entryOf(world, database, wanted)) throw refusals.idTaken(kind, wanted);
   let id = Number(wanted ?? first);
   while (entryOf(world, database, String(id))) id += first === LAST_SYSTEM_ID ? -1 : 1;
   return id;
@@ -122,12 +128,12 @@ interface NewUser {
   readonly shell: string | undefined;
 }
 
-function addUser(io: Io, name: string, user: NewUser): number {
+function addUser(io: Io, refusals: Refusals, name: string, user: NewUser): number {
   const { world } = io;
   const { group, home = `/home/${name}`, shell = '/bin/sh' } = user;
-  const uid = newId(io, 'passwd', name, user.uid, user.firstId);
-  const gid = group === undefined ? newId(io, 'group', name, undefined, uid) : idOf(world, 'group', group);
-  if (gid === undefined) throw new Failure(`unknown group ${group}`);
+  const uid = newId(io, refusals, 'passwd', name, user.uid, user.firstId);
+  const gid = group === undefined ? newId(io, refusals, 'group', name, undefined, uid) : idOf(world, 'group', group);
+  if (gid === undefined) throw refusals.noGroup(group ?? name);
   if (group === undefined) world.writeFile('/etc/group', `${name}:x:${gid}:\n`, true);
   world.writeFile('/etc/passwd', `${name}:x:${uid}:${gid}::${home}:${shell}\n`, true);
   if (user.makesHome && world.list(home) === undefined) {

@@ -36,6 +36,7 @@ export const SCRATCH: Draft = {
 
 /** What the catalogue does not say. Source: the Dockerfiles of docker-library/golang, httpd, redis and nginx/docker-nginx; GoogleContainerTools/distroless */
 const MORE_CONFIG: Readonly<Record<string, Partial<ImageConfig>>> = {
+  // The real entrypoint names the minor version too.
   'distroless/python': { entrypoint: ['/usr/bin/python3'] },
   'distroless/java': { entrypoint: ['/usr/bin/java', '-jar'] },
   golang: { workingDir: '/go', env: { GOPATH: '/go', PATH: `/go/bin:/usr/local/go/bin:${DEFAULT_PATH}` } },

@@ -69,7 +69,6 @@ function definitionOf(io: Io<TerminalWorld>, { context, dockerfile }: BuildReque
 interface Outcome {
   readonly steps: Step[];
   readonly assumptions: Assumption[];
-  warnings?: readonly string[];
   image?: BuiltImage;
   error?: BuildError;
 }
@@ -84,7 +83,8 @@ function attempt(
   const { wallNow } = io.world;
   const details = [`transferring dockerfile: ${sizeText(Math.max(2, sizeOf(source ?? '')))}`];
   /** @translate nothing */
-  const steps: Step[] = [{ name: `[internal] load build definition from ${name}`, ms: 20, details }];
+  const loading: Step = { name: `[internal] load build definition from ${name}`, ms: 20, details };
+  const steps = [loading];
   const outcome: Outcome = { steps, assumptions: [] };
   try {
     if (source === undefined)
@@ -107,7 +107,7 @@ function attempt(
     });
     const labels = { ...draft.config.labels, ...Object.fromEntries(pairsOf(request.labels, () => '')) };
     outcome.image = finished({ ...draft, config: { ...draft.config, labels } });
-    outcome.warnings = warningsOf(dockerfile);
+    loading.warnings = warningsOf(dockerfile);
     const named = request.names.map((one) => `naming to ${one.replace(/:latest$/, '')}`);
     steps.push({
       name: 'exporting to image',
@@ -141,12 +141,12 @@ function* show(io: Io<TerminalWorld>, progress: BuildRequest['progress'], steps:
 }
 
 function closingLines({ progress }: BuildRequest, { name, source = '' }: Definition, outcome: Outcome): string[] {
-  const { steps, error, warnings = [], assumptions } = outcome;
+  const { steps, error, assumptions } = outcome;
   const failed = steps.find((step) => step.error);
   const notes = [...new Set(assumptions.map(sentenceOf)), ...(error?.note ? [error.note] : [])];
   return [
-    ...(failed && progress !== 'quiet' ? failedStep(failed) : []),
-    ...(progress === 'quiet' ? [] : warningLines(warnings)),
+    ...(failed && progress !== 'quiet' ? failedStep(failed, progress === 'plain') : []),
+    ...(progress === 'quiet' ? [] : warningLines(steps.flatMap(({ warnings = [] }) => warnings))),
     ...(error?.lines ? excerpt(name, source, error.lines) : []),
     ...(error ? [`ERROR: failed to build: failed to solve: ${error.message}`] : []),
     ...notes.map((note) => OWN_PREFIX + note),

@@ -178,6 +178,7 @@ describe('the output', () => {
     const { output, image } = tried('FROM busybox\nRUN echo hello\nCMD a');
     expect(output).toMatch(/^\[\+\] Building [\d.]+s \(6\/6\) FINISHED +docker:default$/m);
     expect(output).toContain(' - JSONArgsRecommended: ');
+    expect(output).toMatch(/^ => WARN: JSONArgsRecommended: .* {2}0\.0s$/m);
     expect(output).toContain(`writing image ${image?.id}`);
     const piped = `printf 'FROM busybox\\nRUN echo hello\\nCMD a' | docker`;
     expect(run(`${piped} image build -q -`)).toBe(image?.id);
@@ -203,6 +204,12 @@ Dockerfile:2
 ERROR: failed to build: failed to solve: process "/bin/sh -c echo why &&   exit 3" did not complete successfully: exit code: 3`);
   });
 
+  it('repeats the whole log of a failed command at a terminal, and its last ten lines in plain progress', () => {
+    const Dockerfile = 'FROM alpine\nRUN seq 12; false';
+    expect(tried(Dockerfile).output).toMatch(/false:\n[\d.]+ 1\n/);
+    expect(tried(Dockerfile, {}, '--progress plain').output).toMatch(/false:\n[\d.]+ 3\n/);
+  });
+
   it.each([
     ['', '', 'the Dockerfile cannot be empty'],
     ['# nothing', '', 'file with no instructions'],
@@ -219,6 +226,10 @@ ERROR: failed to build: failed to solve: process "/bin/sh -c echo why &&   exit 
     ['FROM $NONE', '', 'base name ($NONE) should not be blank'],
     ['FROM alpine AS a\nCOPY --from=a / /', '', 'circular dependency detected on stage: a'],
     ['FROM alpine\nUSER app\nRUN true', '', 'unable to find user app: no matching entries in passwd file'],
+    ['FROM alpine\nRUN adduser -D -u 0 app', '', "uid '0' in use"],
+    ['FROM debian\nRUN adduser --uid 0 app', '', 'The UID 0 is already in use.'],
+    ['FROM debian\nRUN useradd -u 0 app', '', 'UID 0 is not unique'],
+    ['FROM debian\nRUN useradd -g none app', '', "group 'none' does not exist"],
     ['FROM alpine\nRUN apt-get update', '', 'exit code: 127'],
     ['FROM scratch\nRUN true', '', 'did not complete successfully'],
     ['FROM python\nRUN pip install -r requirements.txt', '', 'Could not open requirements file'],

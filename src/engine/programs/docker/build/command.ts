@@ -1,4 +1,4 @@
-/** `docker build` and its other names. Source: docker/buildx commands/build.go, prune.go */
+/** `docker build` and its other names. Source: docker/buildx commands/build.go, and prune.go of v0.29.1 */
 import { parseImageReference } from '../../../components/runtime/image-reference.ts';
 import { part } from '../../../kernel/parts.ts';
 import { NotModelled, warn } from '../../../os/shell/assumptions.ts';

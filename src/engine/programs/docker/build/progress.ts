@@ -7,12 +7,14 @@ export interface Step {
   ms: number;
   /** What it has transferred or written. */
   details?: readonly string[];
+  warnings?: readonly string[];
   log?: Ran['log'];
   isCached?: boolean;
   error?: string;
 }
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)}s`;
+const warningRows = ({ warnings = [] }: Step): string[] => warnings.map((one) => `WARN: ${one}`);
 const logOf = ({ log = [] }: Step): string[] =>
   log.map(([ms, line]) => `${(ms / 1000).toFixed(ms < 10_000 ? 3 : ms < 100_000 ? 2 : 1)} ${line}`);
 
@@ -26,10 +28,8 @@ export const PLAIN_HEADING = '#0 building with "default" instance using docker d
 export function plainLines(step: Step, number: number): string[] {
   const { name, details = [], error, isCached, ms } = step;
   const end = error ? `ERROR: ${error}` : isCached ? 'CACHED' : `DONE ${seconds(ms)}`;
-  return [
-    '',
-    ...[name, ...details.map((one) => `${one} done`), ...logOf(step), end].map((line) => `#${number} ${line}`),
-  ];
+  const lines = [name, ...details.map((one) => `${one} done`), ...warningRows(step), ...logOf(step), end];
+  return ['', ...lines.map((line) => `#${number} ${line}`)];
 }
 
 /** What stays on a terminal once the build is over. */
@@ -41,22 +41,25 @@ export function finalFrame(steps: readonly Step[], columns: number): string[] {
       .slice(0, width)
       .padEnd(width)} ${right}`;
   };
+  const timed = (text: string, ms: number): string => row(` => ${text}`, ` ${seconds(ms)}`);
   const total = seconds(steps.reduce((sum, { ms }) => sum + ms, 0));
   return [
     row(`[+] Building ${total} (${steps.length}/${steps.length}) FINISHED`, 'docker:default'),
-    ...steps.flatMap(({ name, details = [], error, isCached, ms }) => [
-      row(` => ${error ? 'ERROR ' : isCached ? 'CACHED ' : ''}${name}`, seconds(ms)),
-      ...details.map((one) => row(` => => ${one}`, seconds(0))),
+    ...steps.flatMap((step) => [
+      timed(`${step.error ? 'ERROR ' : step.isCached ? 'CACHED ' : ''}${step.name}`, step.ms),
+      ...(step.details ?? []).map((one) => timed(`=> ${one}`, 0)),
+      ...warningRows(step).map((one) => timed(one, 0)),
     ]),
   ];
 }
 
 const LAST_LINES = 10;
 
-export const failedStep = (step: Step): string[] => [
+/** Plain progress has printed the whole log already, so only its end is repeated. */
+export const failedStep = (step: Step, isPlain: boolean): string[] => [
   '------',
   ` > ${step.name}:`,
-  ...logOf(step).slice(-LAST_LINES),
+  ...logOf(step).slice(isPlain ? -LAST_LINES : 0),
   '------',
 ];
 

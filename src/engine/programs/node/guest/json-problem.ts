@@ -1,4 +1,4 @@
-/** What V8 says about text that is no JSON. Source: V8's src/json/json-parser.cc. Each browser words this differently. */
+/** What V8 says about text that is no JSON. The words are those of Node 20. Each browser words this differently. */
 
 const SPACE = /[ \t\n\r]*/y;
 const STRING_START = /"(?:[ !#-[\]-\uffff]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*/y;

@@ -1,4 +1,4 @@
-/** Flask, and the servers that run it. Source: pallets/flask src/flask/app.py, cli.py; pallets/werkzeug serving.py, exceptions.py */
+/** Flask, and the servers that run it. Source: pallets/flask src/flask/app.py, cli.py; pallets/werkzeug 3.1 src/werkzeug/serving.py, exceptions.py */
 import { OWN_PREFIX } from '../../../../os/shell/assumptions.ts';
 import { absolute } from '../../../../os/shell/paths.ts';
 import type { Launch } from '../behaviour.ts';

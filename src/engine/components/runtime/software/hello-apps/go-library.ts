@@ -238,5 +238,5 @@ function answer(handler: Value, method: string, path: string): Response {
   return { ...response, status: response.status || 200 };
 }
 
-/** Source: golang/go src/net/http/sniff.go */
+/** Source: golang/go src/net/http/internal/sniff.go */
 const HTML = /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[ >]/i;

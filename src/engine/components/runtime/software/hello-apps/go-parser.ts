@@ -1,4 +1,4 @@
-/** The Go of a hello app. It checks no types, so it says nothing about whether a program compiles. Source: go.dev/ref/spec */
+/** The Go of a hello app. It checks no types, so it says nothing about whether a program compiles. */
 import { constant, isName, Parser, type Suffix, type Token, tokensOf, unescaped, withSuffixes } from './parser.ts';
 import {
   asKnownText,

@@ -137,6 +137,7 @@ function served(launch: Launch, server: string): Behaviour | undefined {
     const bind = option(argv, 'bind', 'b') ?? (env('PORT') ? `0.0.0.0:${env('PORT')}` : '127.0.0.1:8000');
     const host = bind.replace(/:\d+$/, '') || '0.0.0.0';
     const port = portOf(bind) ?? 8000;
+    // The real lines begin with the time, and the first ends with gunicorn's version.
     reading.print(`[1] [INFO] Starting gunicorn\n[1] [INFO] Listening at: http://${host}:${port} (1)\n`);
     return called(memberOf(app, '%gunicorn'), [host, port]);
   });

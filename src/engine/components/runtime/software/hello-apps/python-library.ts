@@ -1,4 +1,4 @@
-/** The modules of a hello app in Python. Source: python/cpython Lib/http/server.py, Lib/socketserver.py */
+/** The modules of a hello app in Python. Source: python/cpython Lib/http/server.py */
 import { absolute } from '../../../../os/shell/paths.ts';
 import { isBinary } from '../../../../os/shell/program-files.ts';
 import { wordsOf } from '../../../../os/shell/tools/io.ts';

@@ -1,4 +1,4 @@
-/** The Python of a hello app. Source: docs.python.org/3/reference/grammar.html */
+/** The Python of a hello app. */
 import { constant, isName, Parser, type Suffix, type Token, tokensOf, unescaped, withSuffixes } from './parser.ts';
 import { attributeOf, isTruthy, itemOf, NOT_NONE, operateInPython, str } from './python-values.ts';
 import {

@@ -1,4 +1,4 @@
-/** What Node does with an error that nothing has caught. Source: src/node_errors.cc, lib/internal/process/promises.js. */
+/** What Node does with an error that nothing has caught. Source: Node's lib/internal/process/promises.js. */
 import { inspect } from '../modules/inspect.ts';
 import { codedError, reword } from './errors.ts';
 import { isAtLeast, started, system } from './host.ts';

@@ -1,4 +1,4 @@
-/** Node's command line. Source: Node's src/node_options.cc and lib/internal/main/. */
+/** Node's command line. Source: Node's lib/internal/main/. */
 import { join, resolve } from 'node:path';
 import type { NodeStart } from '../../../protocol.ts';
 import { isAtLeast, started, system } from '../core/host.ts';

@@ -1,4 +1,4 @@
-/** Gives the errors of `JSON.parse` V8's words, because they end up in answers and logs. Source: src/json/json-parser.cc. */
+/** Gives the errors of `JSON.parse` V8's words, because they end up in answers and logs. */
 import { convert } from '../core/host.ts';
 
 const native = JSON.parse;
