@@ -28,7 +28,7 @@ export interface Command {
 
 /** `$`, `%`, `❯` or `>`, perhaps after a user, a host or a directory; also PowerShell's and oh-my-zsh's, and any other in front of kubectl. */
 const USER_PROMPT =
-  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+:\S+ [\w.-]+(?=\$)|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%(?! Total)|➜ +\S+|PS(?: [^>]*)?>|[^#\s].{0,60}?[$>❯%](?= +(?:kubectl|helm|minikube) ))(?: +|$|(?<=\$)(?=(?:kubectl|helm|minikube) ))/;
+  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+:\S+ [\w.-]+(?=\$)|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%(?! Total)|➜ +\S+|PS(?: [^>]*)?>|[^#\s].{0,60}?[$>❯%](?= +(?:kubectl|helm|minikube|docker) ))(?: +|$|(?<=\$)(?=(?:kubectl|helm|minikube|docker) ))/;
 /** That of root's shell, or of a database's client. */
 const ROOT_PROMPT =
   /^\s*(?:(?:\[[^\]]+@[^\]]+\]|[\w.-]+@[\w.-]+:\S*?|[~/]\S* |(?:ba)?sh-[\d.]+|\w+=)#|(?:mysql|\S+:6379)>)(?: +|$)/;

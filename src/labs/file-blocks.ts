@@ -1,4 +1,5 @@
 /** Reads a block that has no commands: as a file, with its name and its use, as an excerpt of one, or as neither. */
+import { buildsFrom, contextsOf } from './builds.ts';
 import { type Command, RIGHT, WRONG, withoutAnnotations } from './commands.ts';
 import type { CodeBlock, ExcerptOffer, FileOffer, NameSource, Reading } from './offers.ts';
 
@@ -6,10 +7,14 @@ export const SHELLS =
   /^(bash|sh|shell|zsh|console|terminal|shell-?session|sh-session|shell-?script|powershell|ps1?|pwsh)$/;
 export const PLAIN = /^(|text|txt|plain(text)?|none|fallback|default|no-?highlight|output)$/;
 
-const FILE_NAME = /^(\/tmp\/)?[\w~.][\w./-]*\.[a-z]\w*$/i;
+const FILE_NAME = /^(\/tmp\/)?[\w~.][\w./-]*\.[a-z]\w*$|^([\w./-]*\/)?(Dockerfile|\.dockerignore)$/i;
 const YAML_NAME = /(?:(?<![\w*}>])\/)?[\w~.][\w./-]*\.ya?ml\b/g;
 const OTHER_NAME =
-  /(?:[\w~.][\w./-]*)?\.(?:properties|env|conf|cfg|cnf|ini|toml|json|txt|html|xml|sql|sh|py|js|tpl)(?![\w/-])|\bDockerfile\b/g;
+  /(?:[\w~.][\w./-]*)?\.(?:properties|env|conf|cfg|cnf|ini|toml|json|txt|html|xml|sql|sh|py|[cm]?js|css|go|tpl|dockerignore)(?![\w/-])|(?:[\w.][\w./-]*\/)?\bDockerfile(?:\.[a-z]+)?\b/g;
+/** Only comments and arguments may stand before a Dockerfile's first stage. */
+const DOCKERFILE = /^(\s*(#|ARG ).*\n)*\s*FROM \S+.*\n\s*\S/;
+/** Prose names these as products, and not as files. */
+const PRODUCT = /^(node|express|vue|next|react)\.js$/i;
 /** A line that stands for what the author has left out. */
 const OMISSION = /^[\s#-]*([[(<]?(\.\.\.|…)[\])>]?|.*: *(\.\.\.|…))\s*$/m;
 /** kubectl cannot apply these: they configure other programs. */
@@ -157,16 +162,29 @@ function statedName({ file, title = '', text }: CodeBlock, commandBefore: string
 function guessedName(place: Place, isYaml: boolean, text: string): Named {
   const { blocks, commands, readings, at } = place;
   const namesIn = (words: string): string[] =>
-    words.replace(/https?:\/\/\S+/g, '').match(isYaml ? YAML_NAME : OTHER_NAME) ?? [];
+    words
+      .replace(/https?:\/\/\S+/g, '')
+      .match(isYaml ? YAML_NAME : OTHER_NAME)
+      ?.filter((name) => !PRODUCT.test(name)) ?? [];
   const lead = blocks[at]?.lead ?? '';
-  const mentioned = namesIn(lead).at(-1);
+  const later = commands.slice(at + 1).flat();
+  const isDockerfile = DOCKERFILE.test(text);
+  const mentioned = namesIn(lead).findLast((name) => name.includes('Dockerfile') === isDockerfile);
+  const next = commands.slice(at + 1).find((some) => some.length > 0) ?? [];
+  const [context] = next.flatMap((one) => contextsOf(one.text));
+  // A build reads its Dockerfile without naming it.
+  if (isDockerfile && context !== undefined && !isContrasted(blocks, at)) {
+    const given = next.flatMap((one) => / build (?:.* )?(?:-f|--file)[ =](\S+)/.exec(one.text)?.[1] ?? []);
+    return [given[0] ?? (context === '' ? 'Dockerfile' : `${context}/Dockerfile`), 'command'];
+  }
   // A file that the command itself writes is another one.
   const readBy = (some: readonly Command[] = []): string[] =>
     some.flatMap((one) => namesIn(one.text.replace(/>.*/s, '')));
   if (mentioned !== undefined) {
-    const read = readBy(commands.slice(at + 1).flat()).find((path) => baseOf(path) === baseOf(mentioned));
+    const read = readBy(later).find((path) => baseOf(path) === baseOf(mentioned));
+    const isRead = read !== undefined || later.some((one) => buildsFrom(one.text, mentioned));
     // Output and examples also stand below paragraphs that name a file.
-    return isYaml || (read !== undefined && ASKS_TO_WRITE.test(lead)) || /\b(save|create)\b/i.test(lead)
+    return isYaml || (isRead && ASKS_TO_WRITE.test(lead)) || /\b(save|create)\b/i.test(lead)
       ? [read ?? mentioned.replace(/^\/(?!tmp\/)/, ''), 'paragraph']
       : [];
   }
@@ -182,8 +200,8 @@ function guessedName(place: Place, isYaml: boolean, text: string): Named {
   const language = blocks[at]?.language ?? '';
   const fits = (path: string): boolean => (isYaml ? !isTaken(path) : path.endsWith(`.${language}`));
   const written = /> *(\S+\.ya?ml)$/.exec(commands[at - 1]?.at(-1)?.text ?? '')?.[1];
-  const next = readBy(commands[lastDraftOf(place) + 1]).find(fits) ?? (isYaml ? written : undefined);
-  return next === undefined ? [] : [next, 'command'];
+  const used = readBy(commands[lastDraftOf(place) + 1]).find(fits) ?? (isYaml ? written : undefined);
+  return used === undefined ? [] : [used, 'command'];
 }
 
 /** A page may build a manifest up in several blocks. This is the last of them before its next command. */

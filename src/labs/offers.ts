@@ -2,7 +2,7 @@
 import { quoted } from '../model/text/shell-word.ts';
 import { type Command, commandsIn, isSurelyCommand, POWERSHELL } from './commands.ts';
 import { fileReadingOf, isContrasted, isScript, PLAIN, SHELLS } from './file-blocks.ts';
-import { installs, usesCluster } from './purposes.ts';
+import { installs, usesClusterOrDocker } from './purposes.ts';
 import { isShownAs, programLines } from './shell-text.ts';
 
 export const BLOCK_KINDS = ['commands', 'output', 'manifest', 'file', 'script', 'excerpt'] as const;
@@ -76,8 +76,9 @@ export type Offer =
 /** A block without a button is what a command prints, or skipped by the author, or of no use to the lab. */
 export type Reading = Offer | { readonly is: 'output' | 'skipped' | 'text'; readonly leftOut?: readonly LeftOut[] };
 
-/** Whether a piece of inline code, which stands on a line of its own, is a whole command for the cluster. */
-export const isInlineCommand = (code: string): boolean => /^(\$ )?(kubectl|helm|kind|minikube) [a-z-]+ \S/.test(code);
+/** Whether a piece of inline code, which stands on a line of its own, is a whole command for the cluster or for Docker. */
+export const isInlineCommand = (code: string): boolean =>
+  /^(\$ )?((kubectl|helm|kind|minikube|docker) [a-z-]+ \S|docker (ps|images)$)/.test(code);
 
 /** What a press of a button does, one after the other. It is stored while it waits. */
 export type Step = Command | Writing | Arrival;
@@ -178,7 +179,7 @@ function readingOfCommands(
     if (as === 'commands') return undefined;
     if (isContrast || isExample) return 'example';
     // A block that installs tools has further commands around that, such as `chmod`, which make no sense alone.
-    if (isInstalling && (installs(text) || !usesCluster(text))) return 'installation';
+    if (isInstalling && (installs(text) || !usesClusterOrDocker(text))) return 'installation';
     if (programLines(text).some(isPowerShell)) return 'powershell';
     if (/\b[A-Z]:\\/.test(text)) return 'windows';
     return isAlternative || (isInline && OTHER_WAY.test(lead)) ? 'alternative' : undefined;

@@ -7,8 +7,6 @@ const INSTALLERS = /^(brew|choco|winget|scoop|snap|port|asdf|arkade|nix-env|go i
 const TOOL = /\b(kubectl|kubernetes-cli|kind|minikube|helm|docker|kustomize|kubeadm)\b/;
 const TOOL_DOWNLOAD =
   /^(curl|wget|Invoke-WebRequest) .*(dl\.k8s\.io|pkgs\.k8s\.io|kind\.sigs\.k8s\.io\/dl|get\.helm\.sh|get[-_]helm|install_kustomize|get\.docker\.com|download\.docker\.com|kubernetes-release\/release|minikube\/releases|(kind|kustomize)\/releases)/;
-/** The usual way to see that Docker has been installed. */
-const DOCKER_TEST = /^docker run (--rm )?hello-world$/;
 const TOOL_SET_UP = /^((install|mv|cp) .* \/usr\/(local\/)?bin\b|systemctl .*\bdocker\b|usermod .*\bdocker\b)/;
 
 /** Whether it installs a program on the reader's computer. */
@@ -16,11 +14,11 @@ export function installs(command: string): boolean {
   return programLines(command).some((line) => {
     if (SYSTEM_PACKAGES.test(line)) return /\bsudo /.test(command) || TOOL.test(line);
     if (TOOL_SET_UP.test(line)) return TOOL.test(line);
-    return [INSTALLERS, TOOL_DOWNLOAD, DOCKER_TEST].some((form) => form.test(line));
+    return INSTALLERS.test(line) || TOOL_DOWNLOAD.test(line);
   });
 }
 
-const CLUSTER_TOOL = /^(kubectl|k|helm|kind|minikube|kubeadm|kustomize|stern|kubens|kubectx)( |$)/;
+const MAIN_TOOL = /^(kubectl|k|docker|helm|kind|minikube|kubeadm|kustomize|stern|kubens|kubectx)( |$)/;
 
 const LAPTOP_TOOL = /^((kubectl|k|helm|kind|minikube|kustomize|stern)( |$)|docker (?!ps|images))/;
 const NODE_TOOL = /^(kubeadm|crictl|ctr|systemctl|journalctl|iptables(-save)?|nft)( |$)/;
@@ -32,9 +30,9 @@ export const usesLaptopTool = (command: string): boolean =>
 /** Whether it runs one of the tools that only a node has. */
 export const usesNodeTool = (command: string): boolean => programLines(command).some((line) => NODE_TOOL.test(line));
 
-/** Whether it does more with those tools than see that they are there. */
-export const usesCluster = (command: string): boolean =>
-  programLines(command).some((line) => CLUSTER_TOOL.test(line) && !/^\S+ (version|--version|completion)\b/.test(line));
+/** Whether it does more with Docker or the tools for clusters than see that they are there. */
+export const usesClusterOrDocker = (command: string): boolean =>
+  programLines(command).some((line) => MAIN_TOOL.test(line) && !/^\S+ (version|--version|completion)\b/.test(line));
 
 const WATCHING = [
   /^(watch|stern) /,
@@ -45,6 +43,9 @@ const ENDLESS = [
   ...WATCHING,
   /^(kubectl|k) (.* )?(port-forward|proxy)\b/,
   /^minikube (tunnel|dashboard|service|mount)\b/,
+  // A server in the foreground. With a terminal or in the background, the container is not waited for anyway.
+  /^docker (container )?run(?!.* (-[itP]*d[itP]*|--detach|-it|-ti)( |$)).* (-[pP]|--publish)/,
+  /^docker (events|stats)(?!.* --(no-stream|until))/,
   /^sleep inf/,
   /^(top|htop|k9s)$/,
   /^ping (?!.*-c)/,

@@ -1,6 +1,8 @@
 /** What the model has assumed about a workshop's images, and which add-ons the pages take for granted. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { imageNamed } from '../../engine/components/runtime/images.ts';
+import type { ContainerdState } from '../../engine/components/runtime/state.ts';
+import { placesOfImage } from '../../engine/observe/image-places.ts';
 import { descriptionKey, givenImage } from '../../engine/os/cri/image-description.ts';
 import { type AddOn as Installable, type LabSettings, optionsOf } from '../../labs/settings.ts';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
@@ -25,6 +27,14 @@ export const workshopPods = (cluster: SimulatedCluster): Pod[] =>
 
 export const imageLine = (image: string, value: string): string => `images: { ${inFlow(image)}: ${value} }`;
 
+/** Nothing is assumed about an image that the reader has built or pushed. */
+function isReadersOwn({ kernel }: SimulatedCluster, image: string): boolean {
+  const { laptop, registry, nodes } = placesOfImage(kernel, image);
+  const isBuiltOnNode = ([node, id]: [string, string]): boolean =>
+    kernel.state<ContainerdState>(`containerd@${node}`)?.contents?.[id] !== undefined;
+  return (laptop ?? registry) !== undefined || Object.entries(nodes).some(isBuiltOnNode);
+}
+
 export class Assumptions {
   readonly #settings: LabSettings;
   readonly #images = new Map<string, AssumedImage>();
@@ -36,7 +46,7 @@ export class Assumptions {
   }
 
   lookAt(cluster: SimulatedCluster, where: string): void {
-    for (const pod of workshopPods(cluster)) this.#lookAtPod(pod, where);
+    for (const pod of workshopPods(cluster)) this.#lookAtPod(cluster, pod, where);
     const has = (name: string): boolean =>
       cluster.list('Deployment').some(({ metadata }) => metadata.name.includes(name));
     const isPending = ({ spec, status }: Service): boolean =>
@@ -69,13 +79,13 @@ export class Assumptions {
     return /\b(cpuMillis|answerCpuMs|cpuMs)\b/.test(given || '');
   }
 
-  #lookAtPod({ metadata, spec, status }: Pod, where: string): void {
+  #lookAtPod(cluster: SimulatedCluster, { metadata, spec, status }: Pod, where: string): void {
     const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
     for (const { name, image = '' } of [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]) {
       const isSettled = metadata.annotations?.[descriptionKey(name)] ?? givenImage(optionsOf(this.#settings), image);
       const own = statuses.find((one) => one.name === name);
       const isRefused = /ErrImagePull|ImagePullBackOff/.test(own?.state?.waiting?.reason ?? '');
-      if (isSettled !== undefined || imageNamed(image).known) continue;
+      if (isSettled !== undefined || imageNamed(image).known || isReadersOwn(cluster, image)) continue;
       const assumed = this.#images.get(image) ?? { where, isPulled: true, users: new Set() };
       if (isRefused) assumed.isPulled = false;
       assumed.users.add(stemOf(metadata.name));

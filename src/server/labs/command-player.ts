@@ -1,9 +1,12 @@
 /** Plays one command of a page: fills in its placeholders, has it judged, and reports what is wrong. */
+import { posix } from 'node:path';
+import { contextsOf } from '../../labs/builds.ts';
 import type { Command } from '../../labs/commands.ts';
 import { type Blank, blanksIn, filledIn, valueFor } from '../../labs/placeholder-values.ts';
 import { createsCluster } from '../../labs/purposes.ts';
 import { programLines } from '../../labs/shell-text.ts';
 import { isExit, suitsNestedShell } from '../../labs/typist.ts';
+import { LAPTOP_HOME } from '../../model/laptop.ts';
 import { NO_CLUSTER } from './announcements.ts';
 import { suggestionFor } from './explain.ts';
 import { type Expectation, judge, type Verdict } from './judge.ts';
@@ -51,7 +54,7 @@ export class CommandPlayer {
       });
       return undefined;
     }
-    const cause = this.#report(command, line, judged, expectation);
+    const cause = this.#report(command, line, this.#withUnlistedFiles(command, line, judged), expectation);
     if (opensShell(given.text) && /^(failed|hangs)$/.test(outcome.ending)) this.#lostShell = cause;
     return outcome.output;
   }
@@ -102,6 +105,23 @@ export class CommandPlayer {
     const cause = visit.add(line, problem, edit);
     if (problem.isOfPage) this.#edits.noteMissed(cause, problem.spoils ?? []);
     return cause;
+  }
+
+  /** A build that lacks files may well succeed, and then its app fails. */
+  #withUnlistedFiles({ text }: Command, line: number, verdict: Verdict): Verdict {
+    const { reader, report, page } = this.#visit;
+    const [context] = verdict.outcome.place === undefined ? contextsOf(text) : [];
+    if (context === undefined) return verdict;
+    const folder = posix.relative(LAPTOP_HOME, posix.resolve(reader.directory, context.replace(/^~/, LAPTOP_HOME)));
+    const exists = (file: string): boolean => reader.cluster.laptopFile(file) !== undefined;
+    const advice = report.adviceOnBuild(context, folder || '.', page.path, exists);
+    if (advice === undefined) return verdict;
+    const { problem } = verdict;
+    if (problem?.level === 'failure' && /no such file|not found/.test(verdict.outcome.output))
+      return { ...verdict, problem: { ...problem, advice } };
+    const what = `${quote(text)} builds without some files of your folder, because readers get only those that the settings list.`;
+    this.#visit.add(line, { level: 'note', what, advice, key: `unlisted ${folder}` });
+    return verdict;
   }
 
   #noteDeletion(text: string, line: number): void {

@@ -41,12 +41,6 @@ export function explanationOf(
   const source = /Your browser fetches (?:https:\/\/([^/\s]+)|\S+ from (GitHub))/.exec(said);
   if (source !== null && !/ 404\b/.test(said))
     return { key: `download ${source[1] ?? source[2]}`, spoilsPage: installsObjects(command), isOfModel: true };
-  if (/^docker: .*model|Docker has only the nodes/m.test(said))
-    return {
-      key: 'docker',
-      advice: ruleLine('command', /docker \w+/.exec(command)?.[0] ?? command, 'skip: true'),
-      isOfModel: true,
-    };
   const repository = repositoryMissedIn(error);
   if (repository !== undefined)
     return { key: `repo ${repository}`, advice: `setup: [helm repo add ${repository} URL]` };

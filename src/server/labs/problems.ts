@@ -142,10 +142,26 @@ export function namesMadeBy(command: string, manifests = ''): string[] {
       .replace(/ -- .*| (-[fnl]|--namespace) +\S+| --name[= ]/g, ' ')
       .replace(/ -\S+/g, '')
       .match(NAME) ?? [];
+  const ofDocker = /\b(docker|minikube image) /.test(command)
+    ? [...command.matchAll(/(?: (?:--name|--tag)[ =]| build (?:.* )?-t | tag \S+ )(\S+)/g)].map(([, name = '']) =>
+        baseOf(name).replace(/:.*/, ''),
+      )
+    : [];
+  const published = [...command.matchAll(/\bdocker .* (?:-p|--publish)[ =](?:[\d.]+:)?(\d+):/g)].map(
+    ([, port]) => `:${port}`,
+  );
   const repository = /\bhelm repo add (?:-\S+ )*(\S+)/.exec(command)?.[1];
   // A repository's name and address are no objects.
   if (repository !== undefined) return ['repositories', `repo ${repository}`];
-  return [...written, ...variables, ...ports, ...objects, ...named.map((name) => stemOf(name.replace(/\.git$/, '')))];
+  return [
+    ...written,
+    ...variables,
+    ...ports,
+    ...published,
+    ...ofDocker,
+    ...objects,
+    ...named.map((name) => stemOf(name.replace(/\.git$/, ''))),
+  ];
 }
 
 export const repositoryMissedIn = (error: string): string | undefined =>
@@ -176,7 +192,16 @@ export function namesMissedBy(command: string, error: string): string[] {
   ];
   const names = isMissing ? [...quoted.flatMap((name) => name.split('/').reverse()), ...targets, error] : [];
   const repositories = /no repositories/.test(error) ? ['repositories'] : [];
-  return [...repositories, ...variables, ...ports, ...files, ...names.flatMap(withStems)].filter(Boolean);
+  const lacksOwn =
+    /\b(docker|kind load|minikube image) /.test(command) &&
+    /no such|not exist|not present|not found|denied/i.test(error);
+  const ofDocker = lacksOwn
+    ? command
+        .split(/\s+/)
+        .slice(2)
+        .map((word) => baseOf(word).replace(/:.*/, ''))
+    : [];
+  return [...repositories, ...ofDocker, ...variables, ...ports, ...files, ...names.flatMap(withStems)].filter(Boolean);
 }
 
 /** `web-db-0` may be a part of `web-db`, or of `web`. */

@@ -6,6 +6,7 @@ import { pageName } from '../../labs/page-name.ts';
 import { type LabSettings, optionsOf } from '../../labs/settings.ts';
 import { reportOf } from '../commands/files.ts';
 import { Assumptions } from './assumptions.ts';
+import { adviceOnBuildFolder } from './build-folders.ts';
 import type { Verdict } from './judge.ts';
 import { type Cause, Causes, type Problem } from './problems.ts';
 import { counted, inFlow } from './wording.ts';
@@ -56,10 +57,23 @@ export class Report {
     );
     if (there !== undefined && others.length === 0)
       return `pages: { ${inFlow(pageName(relative(this.#folder, page).replaceAll(sep, '/')))}: { directory: ${inFlow(there)} } }`;
+    const ofFolder =
+      there === undefined ? this.adviceOnBuild(path, path, page, (file) => laptopFiles.includes(file)) : undefined;
+    if (ofFolder !== undefined) return ofFolder;
     const isFile = (file: string): boolean => statSync(file, { throwIfNoEntry: false })?.isFile() === true;
     const source = [this.#folder, dirname(page)].map((folder) => join(folder, path)).find(isFile);
     if (there !== undefined || source === undefined || named(source).includes('..')) return undefined;
     return `files: [${named(source)}]${source === join(this.#folder, path) ? '' : ', and besidePages: true'}`;
+  }
+
+  /** For a build context, as the page names it and as a path from the home directory, whose files only the workshop has. */
+  adviceOnBuild(named: string, onLaptop: string, page: string, exists: (file: string) => boolean): string | undefined {
+    const has = (path: string): boolean => exists(posix.join(onLaptop, path));
+    const beside = posix.join(relative(this.#folder, dirname(page)).replaceAll(sep, '/'), named);
+    const own = adviceOnBuildFolder(this.#folder, onLaptop, has);
+    if (own !== undefined || has('Dockerfile')) return own;
+    const ofPage = adviceOnBuildFolder(this.#folder, beside, (path) => exists(posix.join(beside, path)));
+    return ofPage && `${ofPage}, and besidePages: true`;
   }
 
   /** True only the first time. */

@@ -19,7 +19,7 @@ const OF_INSTALLATION = [
   /^(kubectl|k) (.* )?(version|cluster-info|api-resources|api-versions|explain|top|events?|ev|plugin|options|config (view|get-\w+|current-context)|create token|--raw\S*|--list)( |$)/,
   /^(kubectl|k) (.* )?(describe|get) (.* )?(nodes?|no|cs|componentstatus(es)?)([ /]|$)/,
   /^(kubectl|k)$| (--help|-h|--version|-v[ =]?\d+)( |$)/,
-  /^(kind|minikube|kubeadm|docker|crictl|git|systemctl|journalctl|apt(-get)?|apk|yum|openssl|ssh-keygen|etcdctl) (?!ssh)/,
+  /^(kind|minikube|kubeadm|docker|crictl|git|systemctl|journalctl|apt(-get)?|apk|yum|openssl|ssh-keygen|etcdctl) (?!ssh|logs)/,
   /\bresolv\.conf|\/etc\/(hosts|os-release)|\/proc\/|serviceaccount\/|^exit$|^echo \$(PATH|HOME|SHELL)$/,
   /^helm (version|repo|search|env|show|inspect)\b/,
   /(^|-- )(nslookup|dig|ping|ps|df|du|free|ip|ifconfig|mount|netstat|ss|uname|uptime|date|pwd|which|tree|iptables\S*)( |$)/,

@@ -12,6 +12,10 @@ it.each([
   ['kubectl apply -f -', 'web.yaml', false],
   ['kubectl apply -f https://example.org/web.yaml', 'web.yaml', false],
   ['kubectl get deploy web -o yaml > web.yaml', 'web.yaml', false],
+  ['docker build -t web .', 'public/index.html', true],
+  ['docker build --no-cache ./app/ -t web', 'app/Dockerfile', true],
+  ['docker build -t web app', 'web/Dockerfile', false],
+  ['docker build -t web .', 'web.yaml', false],
   ['vi web.yaml', 'web.yaml', false],
 ])('%s reads %s: %s', (text, path, isRead) => {
   expect(reads({ text }, path)).toBe(isRead);

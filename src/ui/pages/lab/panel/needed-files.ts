@@ -1,4 +1,5 @@
 /** Finds the files of a page that a command needs, and the file that an excerpt is from. */
+import { buildsFrom } from '../../../../labs/builds.ts';
 import type { Command } from '../../../../labs/commands.ts';
 import type { ExcerptOffer, Step } from '../../../../labs/offers.ts';
 import type { NeededFile } from '../../../../labs/saved-lab.ts';
@@ -10,9 +11,10 @@ const folderOf = (path: string): string => path.replace(/^\.\//, '').replace(/(^
 /** A command such as these makes the file that it names, or does without it. */
 const DOES_NOT_READ = /^(vim?|nano|emacs|code|touch|rm|wget|curl|git) /;
 
-/** Whether the command names the file, or gives its folder to kubectl or kustomize. */
+/** Whether the command names the file, or gives its folder to kubectl, kustomize or a build. */
 export function reads({ text }: Pick<Command, 'text'>, path: string): boolean {
   if (DOES_NOT_READ.test(text)) return false;
+  if (buildsFrom(text, path) && !/\.ya?ml$/.test(path)) return true;
   const input = text.replace(/https?:\/\/\S+|(>|\btee( -a)? ) *\S+/g, '');
   if (input.split(/[\s=,;|<'"()]+/).some((word) => baseOf(word) === baseOf(path))) return true;
   const folders = [...input.matchAll(/(?:\b(?:apply|create) (?:\S+ )*?-[fk] |kustomize (?:build )?)([\w./-]+)/g)];
