@@ -64,6 +64,12 @@ describe('Docker in a lab', () => {
     expect(code).toBe(0);
   });
 
+  it('does not take a limit of the model for the failure that a page announces', async () => {
+    const { code, text } = await check({ 'index.md': `This fails with an error:\n\n${sh('docker commit web copy')}` });
+    expect(text).toContain('skip: true');
+    expect(code).toBe(1);
+  });
+
   it('saves the blocks that a build reads without naming them', async () => {
     const { code, text } = await check({
       'index.md': [

@@ -46,7 +46,7 @@ export function explanationOf(
     return { key: `repo ${repository}`, advice: `setup: [helm repo add ${repository} URL]` };
   const node = /nodes "([^"]+)" not found/.exec(error)?.[1];
   if (node !== undefined) return { key: `node ${node}`, advice: adviceOnNode(node, cluster, standIns) };
-  if (/not modelled|not part of this model/.test(said))
+  if (/not modelled|not part of this model|: this model has /.test(said))
     return {
       key: /orrery: .*/.exec(said)?.[0] ?? error,
       advice: ruleLine('command', command, 'skip: true'),
