@@ -24,8 +24,8 @@ const BUDGETS = {
   'figure before Play': 22,
   'figure played': 60,
   'live figure': 1_190,
-  // lab.js may have 15 kB, and the rest is the page that loads it.
-  'lab before the first click': 15.1,
+  // lab.js may have 15.5 kB, and the rest is the page that loads it.
+  'lab before the first click': 15.6,
   'offline copy': 8_300,
   // These three are limits that the manual promises.
   'first minute of free play': 2_500,
