@@ -1,13 +1,11 @@
 import { part } from '../../kernel/parts.ts';
-import type { Effect, Env } from '../../kernel/types.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import type { Program } from '../../os/shell/world.ts';
 import type { Image, Row } from './image.ts';
 import { isOwn } from './image-content.ts';
 import type { Behaviour } from './software/behaviour.ts';
 import type { HttpAnswer } from './software/web-servers.ts';
-import type { Asker, Container, ContainerdState, Incoming } from './state.ts';
-import type { ScriptContext } from './world.ts';
+import type { Container, ContainerdState, Incoming } from './state.ts';
 
 /** One request while it is answered. */
 export interface Exchange {
@@ -57,17 +55,6 @@ export const GRPC_CHECK = 'GRPC';
 
 declare module '../../kernel/parts.ts' {
   interface Parts {
-    /** `run` is each of the programs in `OF_NODE`, and works in any shell's world. */
-    node: ImageProgram & {
-      /** Carries out a `ContainerWorld`'s `driveNode`. */
-      drive(context: ScriptContext, env: Pick<Env, 'now' | 'wallNow'>, order: never): unknown;
-      /** Runs the timers of a container's `apps`, and sends what those have left to send. */
-      wake(state: ContainerdState, id: string, env: Env): Effect[];
-      /** The network has answered a call. */
-      hear(state: ContainerdState, asker: Extract<Asker, { for: 'app' }>, reply: HttpReply, env: Env): Effect[];
-      /** The container has ended, and with it the connections of the requests that wait there. */
-      hangUp(state: ContainerdState, row: Container, env: Env): Effect[];
-    };
     'workshop-images': {
       readonly images: Readonly<Record<string, Row>>;
       readonly code: Readonly<Record<string, ImageProgram>>;

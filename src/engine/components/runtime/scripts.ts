@@ -9,6 +9,7 @@ import type { Answer, Assumption } from '../../os/shell/world.ts';
 import { imageFor } from './images.ts';
 import { noteAssumption } from './logs.ts';
 import { account, outOfMemory } from './memory.ts';
+import type { NodeApps } from './node-apps.ts';
 import { freeDiskBytes, measureLater } from './node-files.ts';
 import { chargedBytes, cpuOf, memoryOf, processesOf } from './processes.ts';
 import { watchingTime } from './shortcuts/steady-probes.ts';
@@ -102,4 +103,10 @@ export function setProcesses(
   return grown === 0
     ? []
     : [...account(state, row, chargedBytes(row) - chargedBytes(before), now), ...outOfMemory(row)];
+}
+
+declare module '../../kernel/parts.ts' {
+  interface Parts {
+    node: NodeApps;
+  }
 }

@@ -40,7 +40,7 @@ stops:
             text: This pod's image is not `orrery/shop:1.0`. Remove it with `kubectl delete pod shop`, and run it again.
           - when: [{ pods: all }, { pods: shop, count: 0 }]
             text: Your customers are looking for `shop`. Run the command again, with that name after `run`.
-          - when: { output: the cluster runs your containers, latest: true }
+          - when: { ran: docker run, latest: true }
             text: That is how Docker does it. In a cluster, you use the `kubectl run` command above.
           - when: { output: '"image" not set', latest: true }
             text: Unlike Docker, kubectl needs `--image=` in front of the image.

@@ -29,3 +29,9 @@ it.each([
 ])('fills %s', (css, expected) => {
   expect(filled(css)).toBe(expected);
 });
+
+it('reads a long address or string that is never closed', () => {
+  expect(filled(`a{background:url(dot.png${' '.repeat(700_000)}`)).toBe(`a{background:${DOT}`);
+  const string = `"${'\\"'.repeat(300_000)} url(dot.png)`;
+  expect(filled(string) === string).toBe(true);
+});

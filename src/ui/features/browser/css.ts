@@ -8,8 +8,9 @@ export interface Files {
   picture(address: string): string | undefined;
 }
 
-const STRING = String.raw`"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'`;
-const ADDRESS = String.raw`url\(\s*(?:${STRING}|(?:[^()"'\s\\]|\\.)*)\s*\)`;
+/** As in CSS, a string or an address need not be closed. A match that could fail at its end would take quadratic time. */
+const STRING = String.raw`"(?:[^"\\\n]|\\[^])*"?|'(?:[^'\\\n]|\\[^])*'?`;
+const ADDRESS = String.raw`url\((?:${STRING}|[^)"'\\]|\\[^])*\)?`;
 /** Comments and strings are matched so that what is inside them is not. */
 const TOKENS = new RegExp(
   String.raw`/\*[^]*?(?:\*/|$)|@font-face\s*\{[^{}]*\}|@namespace[^;]{0,200};|@import\s*(${ADDRESS}|${STRING})([^;{}]*);?|(${ADDRESS})|${STRING}`,

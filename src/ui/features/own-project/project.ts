@@ -38,14 +38,14 @@ export function stepOf(project: Project, index: number): Step {
   const image = imageOf(project, version);
   const isFirst = version === 1;
   const steps: readonly Step[] = [
-    { id: isFirst ? 'build' : 'rebuild', line: `docker build -t ${image} ~/${name}` },
+    { id: isFirst ? 'build' : 'rebuild', line: sh`docker build -t ${image} ~/${name}` },
     { id: way.tool === 'registry' ? 'push' : 'load', line: lineToNodes(way, image) },
     isFirst
-      ? { id: 'apply', line: `kubectl apply -f ~/${name}/app.yaml` }
-      : { id: 'update', line: `kubectl set image deploy/${name} app=${image}` },
+      ? { id: 'apply', line: sh`kubectl apply -f ~/${name}/app.yaml` }
+      : { id: 'update', line: sh`kubectl set image deploy/${name} app=${image}` },
     {
       id: isFirst ? 'open' : 'reopen',
-      line: `kubectl rollout status deploy/${name} && open http://${host}:${nodePort}`,
+      line: sh`kubectl rollout status deploy/${name} && open http://${host}:${nodePort}`,
     },
   ];
   return steps[index % STEPS_IN_ROUND] as Step;
