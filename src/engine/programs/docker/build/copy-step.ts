@@ -17,12 +17,12 @@ import {
   standIn,
 } from './copy.ts';
 import type { Instruction } from './dockerfile.ts';
-import type { FileStep, StageBuilder } from './stage.ts';
+import type { FileStep, StageState } from './stage-state.ts';
 import { flagOf, pathsOf } from './stages.ts';
 
 const REMOTE = /^(https?:\/\/|git@)/;
 
-export function copyStep(stage: StageBuilder, instruction: Instruction): FileStep {
+export function copyStep(stage: StageState, instruction: Instruction): FileStep {
   const { session, image } = stage;
   const { name, flags } = instruction;
   const flag = (wanted: string): string | undefined => {
@@ -59,7 +59,7 @@ export function copyStep(stage: StageBuilder, instruction: Instruction): FileSte
 
 /** What one operand names in the context, in a stage or in an image. */
 export function itemsOf(
-  { session, key }: StageBuilder,
+  { session, key }: StageState,
   from: string | undefined,
   operand: string,
   excluded: readonly Rule[] = [],
@@ -77,7 +77,7 @@ export function itemsOf(
   });
 }
 
-function downloaded({ session }: StageBuilder, instruction: string, address: string): Item {
+function downloaded({ session }: StageState, instruction: string, address: string): Item {
   if (instruction === 'COPY') throw new BuildError("source can't be a URL for COPY");
   session.assumptions.push({ unknown: `downloading from ${address}`, outcome: 'a stand-in is copied in its place' });
   return standIn(baseName(address.replace(/[?#].*/, '')) || 'download');

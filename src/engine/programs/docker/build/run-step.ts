@@ -9,7 +9,7 @@ import { itemsOf } from './copy-step.ts';
 import type { Instruction } from './dockerfile.ts';
 import { newLayer } from './layers.ts';
 import { type Ran, runCommand } from './run.ts';
-import type { FileStep, StageBuilder } from './stage.ts';
+import type { FileStep, StageState } from './stage-state.ts';
 
 /** It is there while the command runs, and no layer has it. */
 interface Mount {
@@ -26,7 +26,7 @@ const ENDLESS =
 /** @translate notes */
 const MAY_BE_OURS = 'this command may have failed only because an earlier program was assumed, and did not really run.';
 
-export function runStep(stage: StageBuilder, instruction: Instruction): FileStep {
+export function runStep(stage: StageState, instruction: Instruction): FileStep {
   const { session, image, args } = stage;
   const { user: setting, workingDir } = image.config;
   const { argv, script } = commandLineOf(instruction, stage.shell);
@@ -95,7 +95,7 @@ export const mountsOf = ({ flags }: Instruction): MountOptions[] =>
     .map(([, value = '']) => Object.fromEntries(value.split(',').map((option) => option.split('='))));
 
 /** Nobody gives a build secrets or an SSH agent here, so those are not mounted. */
-function mounted(stage: StageBuilder, options: MountOptions): Mount[] {
+function mounted(stage: StageState, options: MountOptions): Mount[] {
   const {
     type = 'bind',
     from,

@@ -11,7 +11,8 @@ import { expand } from './expand.ts';
 import { newLayer } from './layers.ts';
 import { type Step, sizeText } from './progress.ts';
 import { mountsOf } from './run-step.ts';
-import { CHANGES_FILES, declaredArgs, type Result, type Session, StageBuilder } from './stage.ts';
+import { CHANGES_FILES, declaredArgs, StageBuilder } from './stage.ts';
+import type { Result, Session } from './stage-state.ts';
 import { flagOf, readStages, type Stage, suggestion } from './stages.ts';
 
 export interface Inputs extends Pick<Session, 'buildArgs' | 'steps' | 'assumptions' | 'cache' | 'readsCache' | 'now'> {

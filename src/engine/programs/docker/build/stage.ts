@@ -2,58 +2,23 @@
 import type { ImageConfig, Layer } from '../../../os/cri/built-image.ts';
 import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { absolute } from '../../../os/shell/paths.ts';
-import type { Assumption } from '../../../os/shell/world.ts';
 import { ownerOf } from './accounts.ts';
 import { BuildError, blaming } from './build-error.ts';
 import { configure } from './configure.ts';
 import { type Draft, openContainer } from './container.ts';
-import type { Source } from './context.ts';
 import { makeDirectories } from './copy.ts';
 import { copyStep } from './copy-step.ts';
 import { execForm, type Instruction, splitWords } from './dockerfile.ts';
 import { expand, type Variables } from './expand.ts';
-import { type Cached, digestOf, newLayer } from './layers.ts';
+import { digestOf, newLayer } from './layers.ts';
 import { checkLayers } from './limits.ts';
 import type { Step } from './progress.ts';
 import { runStep } from './run-step.ts';
-
-/** What a stage, or an image, is at its end. */
-export interface Result {
-  readonly image: Draft;
-  /** Stands for its files, in the cache. */
-  readonly key: string;
-  /** A program that the model does not know has run in it, and may have made files. */
-  readonly mayLackFiles: boolean;
-  readonly shell?: readonly string[];
-  readonly args?: Variables;
-}
-
-/** What the stages of a build share. */
-export interface Session {
-  readonly escapeCharacter: string;
-  readonly buildArgs: Variables;
-  readonly globalArgs: Variables;
-  readonly steps: Step[];
-  readonly assumptions: Assumption[];
-  readonly cache: Map<string, Cached>;
-  readonly readsCache: boolean;
-  /** The laptop's clock after the steps so far. */
-  now(): number;
-  /** The context, or what `--from` names. */
-  sourceOf(from: string | undefined): Source;
-}
-
-/** An instruction that changes files. */
-export interface FileStep {
-  /** All that decides what it does, beside the files so far. */
-  readonly inputs: unknown;
-  readonly createdBy: string;
-  make(step: Step): { readonly files: Layer['files']; readonly mayLackFiles?: boolean };
-}
+import type { FileStep, Result, Session, StageState } from './stage-state.ts';
 
 export const CHANGES_FILES = /^(RUN|COPY|ADD|WORKDIR)$/;
 
-export class StageBuilder implements Result {
+export class StageBuilder implements StageState {
   image: Draft;
   key: string;
   mayLackFiles: boolean;
