@@ -24,6 +24,8 @@ export const COURSE = {
     'debugging',
   ],
   advanced: [
+    'code-to-pod',
+    'change-to-rollout',
     'service-types',
     'sidecars',
     'placement',
