@@ -103,16 +103,19 @@ interface Leading {
   readonly tool: Tool;
   readonly isOpen: boolean;
   readonly isEditorBeside?: boolean;
+  /** Further tools, each in a pane of its own. */
+  readonly others?: readonly Tool[];
   /** Panes that the reader has split stay as they are, if they have the tool and only tools of this list. */
   readonly kept?: readonly Tool[];
 }
 
 /** Sets the dock up for a lesson's step. */
-export function leadDock({ view }: Session, { tool, isOpen, isEditorBeside = false, kept = [] }: Leading): void {
+export function leadDock({ view }: Session, leading: Leading): void {
+  const { tool, isOpen, isEditorBeside = false, others = [], kept = [] } = leading;
   const { panes } = view.getState().dock;
   const stays = panes.includes(tool) && panes.every((one) => kept.includes(one));
   const led = { isLed: true, isOpen, isEditorBeside, keepsEditorBeside: isEditorBeside };
-  view.setState({ dock: { ...NO_TOOLS, ...led, panes: stays ? panes : [tool], latest: tool } });
+  view.setState({ dock: { ...NO_TOOLS, ...led, panes: stays ? panes : [tool, ...others], latest: tool } });
 }
 
 type Kept = Pick<Preferences, 'dockOpen' | 'dockTools' | 'dockMaximised' | 'editorOpen'>;

@@ -213,7 +213,7 @@ stops:
         - text: It keeps running, but new pods cannot start
           reply: A new pod uses the copy on its node. Only a node that joins later would lack the image.
           happens: { not: *starts }
-        - text: Its pods stop
+        - text: Its pods stop running
           reply: '`kind load` made copies. Nothing in the cluster depends on your laptop.'
           happens: { endpoints: hello, count: 0 }
       evidence: { text: 'The image is gone from your laptop, and a new pod has started all the same.' }
@@ -233,4 +233,4 @@ stops:
         told: all
         until: { objects: Deployment/hello, where: { spec.replicas: 4, status.readyReplicas: 4 } }
         solution: [kubectl scale deployment hello --replicas=4]
-    say: Your laptop and each node have their own images. To go on with this app in free play, choose Add, and then Your own app.
+    say: Your laptop and each node have their own images. To build an app like this in free play, choose Add, and then Your own app.

@@ -7,8 +7,8 @@ import type { FileState } from './file-state.ts';
 import { TEXT } from './text.ts';
 
 interface ApplyBarProps {
-  /** What Apply runs. */
-  readonly command: string;
+  /** What Apply runs. Source code has no such command. */
+  readonly command: string | undefined;
   readonly state: FileState | undefined;
   readonly canApply?: boolean;
   readonly resetHelp?: string;
@@ -20,11 +20,14 @@ interface ApplyBarProps {
 export function ApplyBar({ command, state, canApply = true, resetHelp, onApply, onReset }: ApplyBarProps): ReactNode {
   return (
     <CodeBar>
-      <Button look="primary" icon="play" disabled={!canApply} onClick={onApply}>
-        {TEXT.file.apply}
-      </Button>
+      {command !== undefined && (
+        <Button look="primary" icon="play" disabled={!canApply} onClick={onApply}>
+          {TEXT.file.apply}
+        </Button>
+      )}
       <p className={styles.about}>
-        {code(command)} <span data-state={state}>{state && TEXT.file.states[state]}</span>
+        {command === undefined ? TEXT.file.savesItself : code(command)}{' '}
+        <span data-state={state}>{state && TEXT.file.states[state]}</span>
       </p>
       <Button look="plain" title={resetHelp} onClick={onReset}>
         {TEXT.file.reset}

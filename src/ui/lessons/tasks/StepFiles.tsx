@@ -15,6 +15,7 @@ import { ApplyBar } from './ApplyBar.tsx';
 import { bufferOf, commandFor, compare, follow, noteDraft } from './file-buffers.ts';
 import type { FileState } from './file-state.ts';
 import { filesStore, type OpenFile, saveFiles } from './files.ts';
+import { isSourceCode } from './step-file-kind.ts';
 import { TEXT } from './text.ts';
 
 interface StepFilesProps {
@@ -84,7 +85,7 @@ function File({ file, mark }: { readonly file: OpenFile; readonly mark: string |
     <>
       <Code buffer={buffer} onOpen={opened} />
       <ApplyBar
-        command={commandFor(name)}
+        command={isSourceCode(name) ? undefined : commandFor(name)}
         state={state}
         resetHelp={TEXT.file.resetHelp}
         onApply={buffer.apply}

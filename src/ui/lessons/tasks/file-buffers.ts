@@ -14,6 +14,7 @@ import { appliesFile, type Draft, draftsStore } from './drafts.ts';
 import { type FileState, fileStateOf } from './file-state.ts';
 import { filesStore, noteEdit, type OpenFile, saveFiles } from './files.ts';
 import { slipIn } from './slips.ts';
+import { isSourceCode, kindOfStepFile } from './step-file-kind.ts';
 import { TEXT } from './text.ts';
 import { latestStore } from './use-marking.ts';
 
@@ -52,12 +53,16 @@ export function bufferOf(session: Session, { name, text, edition }: OpenFile): F
   if (known) return known;
   const { isHomework } = lessonStore(session).getState();
   const buffer: FileBuffer = {
-    kind: 'yaml',
+    kind: kindOfStepFile(name),
     name,
     text,
     edition,
     applied: text.trim(),
-    beginner: { label: TEXT.file.editor(name), placeholder: TEXT.file.empty, keys: TEXT.file.keys },
+    beginner: {
+      label: TEXT.file.editor(name),
+      placeholder: isSourceCode(name) ? '' : TEXT.file.empty,
+      keys: TEXT.file.keys,
+    },
     more: isHomework ? [] : repairHelp(session, (mistake) => noteDraft(session, name, { mistake })),
     read: () => buffer.text,
     write(written) {
@@ -83,7 +88,7 @@ export function follow(session: Session, buffer: FileBuffer, view: EditorView, {
 function noteText(session: Session, buffer: FileBuffer, text: string): void {
   buffer.text = text;
   noteDraft(session, buffer.name, { editedAfter: latestStore(session).getState().line });
-  readSoon(session, buffer.read);
+  if (!isSourceCode(buffer.name)) readSoon(session, buffer.read);
 }
 
 export function noteDraft(session: Session, name: string, changes: Draft): void {
@@ -103,6 +108,7 @@ const REFUSED_CHANGE = /updates may not change|updates to \w+ spec|is immutable/
 async function apply(session: Session, buffer: FileBuffer, view: EditorView): Promise<void> {
   saveFiles(session);
   const { name, text } = buffer;
+  if (isSourceCode(name)) return;
   // A step's task reports the errors by itself.
   const isBrief = session.view.getState().dock.isLed === true;
   const outcome = KUSTOMIZATION.test(name) ? null : await session.source.query({ ask: 'tryApply', text });
@@ -129,7 +135,7 @@ export function compare(
   onState: (state: FileState | undefined) => void,
 ): (() => void) | undefined {
   const { name } = buffer;
-  if (KUSTOMIZATION.test(name)) return undefined;
+  if (KUSTOMIZATION.test(name) || isSourceCode(name)) return undefined;
   let compared = '';
   let isOver = false;
   const look = async (): Promise<void> => {

@@ -12,6 +12,7 @@ import { TOUCH, useMedia } from '../../../kit/use-media.ts';
 import type { LessonState } from '../../../lessons/player/store.ts';
 import { openTaskOf } from '../../../lessons/player/task-stops.ts';
 import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { isSourceCode } from '../../../lessons/tasks/step-file-kind.ts';
 import { useSession } from '../../../session/context.ts';
 import { closeDock, leadDock, restoreDock, showTool } from '../../../session/dock.ts';
 import { isShown, soleTool, type Tool } from '../../../session/dock-state.ts';
@@ -89,9 +90,10 @@ export function workIn(stop: Stop): Held {
   return stop.tasks?.some((task) => task.solution.length === 0 || isTyped(stop, task)) ? 'terminal' : 'tasks';
 }
 
-/** A controller's code has to be seen together with its log. */
-export const needsMoreRoom = ({ lesson }: LessonState, { edit }: Stop): boolean =>
-  edit !== undefined && Object.values(lesson?.files ?? {}).some(hasControllerCode);
+/** A controller's code has to be seen together with its log, and an app's code together with its build and its page. */
+export const needsMoreRoom = ({ lesson }: LessonState, stop: Stop): boolean =>
+  editedIn(stop).some(isSourceCode) ||
+  (stop.edit !== undefined && Object.values(lesson?.files ?? {}).some(hasControllerCode));
 
 /** Here the column and the picture stand one above the other, as in frame.module.css. */
 export const STACKED = '(max-width: 899px) and (min-height: 480px), (max-width: 599px)';
@@ -124,6 +126,10 @@ function toolsOf(stop: Stop, isHomework: boolean, isMet: boolean): Tool[] {
   const editor = editorTabsOf(stop).length > 0 ? (['editor'] as const) : [];
   return ['terminal', ...editor, 'browser', ...(hasSteps ? (['steps'] as const) : []), 'events', 'rules'];
 }
+
+/** The page gets a pane of its own, so that it does not take the terminal's place. */
+const opensPage = ({ tasks = [] }: Stop): boolean =>
+  tasks.some(({ solution }) => solution.some((step) => typeof step === 'string' && step.startsWith('open http')));
 
 const CHANGES = /^(sleep|kubectl (apply|create|delete|label|run|scale|set|taint)) /;
 
@@ -172,7 +178,13 @@ export function useTools(stop: Stop, index: number, isHomework: boolean, isAtWor
   const setUp = useEffectEvent(() => {
     const tool = !isSplit && hasFiles && wanted !== 'terminal' ? 'editor' : 'terminal';
     const maySplit = !isDocked && !isSplit;
-    leadDock(session, { tool, isOpen: !isDocked, isEditorBeside: isSplit && hasFiles, kept: maySplit ? offered : [] });
+    leadDock(session, {
+      tool,
+      isOpen: !isDocked,
+      isEditorBeside: isSplit && hasFiles,
+      others: isSplit && opensPage(stop) ? ['browser'] : [],
+      kept: maySplit ? offered : [],
+    });
     change({ hasOpenedTool: false });
   });
   const lacksTool = dock.panes.some((tool) => !offered.includes(tool));
