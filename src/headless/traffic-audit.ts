@@ -2,6 +2,7 @@
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { imageNamed } from '../engine/components/runtime/images.ts';
+import { isOwnImage } from '../engine/observe/image-places.ts';
 import { appNameOf, namesOf, ownObjects } from '../engine/observe/plain-names.ts';
 import { descriptionKey } from '../engine/os/cri/image-description.ts';
 import steps from '../languages/en/cluster/steps.json' with { type: 'json' };
@@ -51,7 +52,8 @@ export class TrafficAudit {
     this.#lookedAt = cluster.now;
     const revision = cluster.store()?.revision;
     if (revision !== this.#revision) {
-      for (const pod of ownObjects<Pod>(cluster, 'Pod')) if (pod.spec.containers.some(isProbed)) this.#guessAbout(pod);
+      for (const pod of ownObjects<Pod>(cluster, 'Pod'))
+        if (pod.spec.containers.some(isProbed)) this.#guessAbout(cluster, pod);
       for (const { metadata } of cluster.list('Service')) this.#services.add(metadata.name);
     }
     this.#revision = revision;
@@ -71,7 +73,7 @@ export class TrafficAudit {
       flow.hasSender ||= !from.startsWith('Pod/') || objectAt(cluster, from) !== undefined;
       flow.hasTarget ||= target === undefined || objectAt(cluster, target) !== undefined;
       for (const { pod } of view.endpoints)
-        if (pod && !this.#seenPods.has(pod)) this.#guessAbout(objectAt(cluster, pod), pod);
+        if (pod && !this.#seenPods.has(pod)) this.#guessAbout(cluster, objectAt(cluster, pod), pod);
       if (view.total.lost + view.total.refused + view.total.failed > flow.lost) countLosses(cluster, flow);
     }
   }
@@ -105,11 +107,13 @@ export class TrafficAudit {
     return [...ofFlows, ...guesses];
   }
 
-  #guessAbout(pod: Pod | undefined, key = ''): void {
+  #guessAbout({ kernel }: SimulatedCluster, pod: Pod | undefined, key = ''): void {
     this.#seenPods.add(key);
-    for (const { name, image = '', command } of pod?.spec.containers ?? [])
-      if (!imageNamed(image).known && !command && pod?.metadata.annotations?.[descriptionKey(name)] === undefined)
-        this.#guessed.add(image.replace(/[:@][^/]*$/, ''));
+    for (const { name, image = '', command } of pod?.spec.containers ?? []) {
+      const isDescribed = pod?.metadata.annotations?.[descriptionKey(name)] !== undefined;
+      if (imageNamed(image).known || command || isDescribed || isOwnImage(kernel, image)) continue;
+      this.#guessed.add(image.replace(/[:@][^/]*$/, ''));
+    }
   }
 }
 

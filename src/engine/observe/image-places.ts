@@ -34,3 +34,11 @@ export function placesOfImage(kernel: Kernel, image: string): ImagePlaces {
     nodes: Object.fromEntries(nodes),
   };
 }
+
+/** Whether the image is on the laptop, or has been pushed or loaded from there. */
+export function isOwnImage(kernel: Kernel, image: string): boolean {
+  const { laptop, registry, nodes } = placesOfImage(kernel, image);
+  const isLoaded = ([node, id]: [string, string]): boolean =>
+    kernel.state<ContainerdState>(`containerd@${node}`)?.contents?.[id] !== undefined;
+  return (laptop ?? registry) !== undefined || Object.entries(nodes).some(isLoaded);
+}

@@ -36,9 +36,10 @@ stops:
     objects: [used]
     edit: [server.js, Dockerfile]
     prepare:
-      - &keep
-        write: { .first/server.js: *first, .first/Dockerfile: *recipe }
-      - &ship docker build -t hello:1 ~/.first && kind load docker-image hello:1
+      - write: { server.js: *first, Dockerfile: *recipe }
+      # A later stop needs the first version again.
+      - mkdir -p /tmp/first && cp server.js Dockerfile /tmp/first
+      - &ship docker build -t hello:1 /tmp/first && kind load docker-image hello:1
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
@@ -127,7 +128,7 @@ stops:
         example: open http://localhost:30080
         afterPrevious: true
         told: all
-        until: { any: [{ ran: 'open *30080*' }, { output: from hello- }] }
+        until: { any: [{ ran: open }, { output: from hello- }] }
         solution: ['open http://localhost:30080']
     say: Nothing has changed in the cluster. The Deployment wants three pods with `hello:1`, and it has them.
     sayIf: { pods: app=hello, are: new, count: 0 }
@@ -155,7 +156,6 @@ stops:
   - name: A tag of its own
     edit: [server.js, Dockerfile]
     prepare:
-      - *keep
       - *ship
       - kubectl set image deployment/hello app=hello:1; kubectl scale deployment hello --replicas=3
       - kubectl delete pods -l app=hello; kubectl rollout status deployment hello

@@ -113,7 +113,7 @@ stops:
         example: open http://localhost:8080
         afterPrevious: true
         told: all
-        until: { any: [{ ran: 'open *8080*' }, { output: Hello from }] }
+        until: { any: [{ ran: open }, { output: Hello from }] }
         solution: ['open http://localhost:8080']
     say: Your code has answered, with the ID of its container as the host's name. Your customers are still waiting, because the cluster knows nothing of it.
     sayIf: { endpoints: hello, count: 0 }
@@ -196,7 +196,7 @@ stops:
         example: open http://localhost:30080
         afterPrevious: true
         told: all
-        until: { any: [{ ran: 'open *30080*' }, { output: from hello- }] }
+        until: { any: [{ ran: open }, { output: from hello- }] }
         solution: ['open http://localhost:30080']
     say: In a pod, `os.hostname()` is the name of the pod. So the page tells you which of the three has answered.
 
