@@ -112,7 +112,7 @@ stops:
           happens: [{ pods: app=hello, are: old, count: 3 }, { reaches: Service/default/hello, contains: Hello }]
       evidence: { text: 'The pods are the same, and the page still says `Hello`.' }
     tasks:
-      - text: Build `hello:1` again, and load it into the nodes.
+      - text: Build `hello:1` again, and let kind load it into the nodes.
         example: |
           docker build -t hello:1 .
           kind load docker-image hello:1
@@ -124,7 +124,7 @@ stops:
           - when: [*loaded, { not: *overwritten }]
             text: &stale The image on the nodes does not answer `Welcome`. Check `server.js`, then build, and then load.
         solution: ['docker build -t hello:1 .', 'kind load docker-image hello:1']
-      - text: Look at the page.
+      - text: Open the page.
         example: open http://localhost:30080
         afterPrevious: true
         told: all
@@ -164,7 +164,7 @@ stops:
     assumes: { intro: [hello, '1'] }
     intro: Let's do it properly. `hello:1` is the first version again, and your change is still in `server.js`.
     tasks:
-      - text: Build your change as `hello:2`, and load that image into the nodes.
+      - text: Build your change as `hello:2`, and let kind load that image into the nodes.
         told: all
         until:
           - *loaded

@@ -109,7 +109,7 @@ stops:
           - when: [{ ran: docker run }, { not: { succeeds: 'sleep 2; curl -s localhost:8080' } }]
             text: Nothing answers on port 8080 of your laptop. Remove the container with `docker rm -f hello`, and start it with `-p 8080:8080`.
         solution: ['docker run -d --name hello -p 8080:8080 hello:1']
-      - text: Look at your page.
+      - text: Open your page.
         example: open http://localhost:8080
         afterPrevious: true
         told: all
@@ -158,7 +158,7 @@ stops:
     assumes: { intro: [hello], say: [requests] }
     intro: Each node has its own images, and cannot see those on your laptop. It pulls a missing one from a registry.
     tasks:
-      - text: Find out where the node has looked. The answer is in the pod's events.
+      - text: Where has the node looked? Ask kubectl to `describe` the pod, and read its events.
         example: kubectl describe pods
         mark: docker.io
         told: all
@@ -203,7 +203,7 @@ stops:
   - name: Tidy up
     edit: [server.js, Dockerfile]
     assumes: { intro: [hello], say: [requests] }
-    intro: Your trial container and its image are still on your laptop.
+    intro: Docker still has your trial container and its image on your laptop.
     question:
       ask: Pods run an image that you loaded into the nodes. You delete it from your laptop. What happens to the app?
       answers:
