@@ -5,7 +5,9 @@ import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
+import { Watch } from '../../runs/steps/watch.ts';
 import { filesAt } from '../format/stop-files.ts';
+import { markTasks } from '../mark/tasks.ts';
 import { playAttempt } from '../mark/test-attempt.ts';
 import { enter } from '../play/stops.ts';
 import { clusterFor } from '../prove/proof.ts';
@@ -51,7 +53,8 @@ it.each(Object.keys(MISTAKES))('%s names the usual mistakes with images', { tags
     const stopData = { stop, files: filesAt(lesson, index), names: {} };
     enter(stepHostOf(cluster), stopData);
     for (const [steps, hint] of MISTAKES[id]?.[stop.name] ?? []) {
-      const { passes, marks } = playAttempt(cluster, stopData, steps, 6_000);
+      const { passes, cluster: after, marks: ticks } = playAttempt(cluster, stopData, steps, 6_000);
+      const marks = markTasks(new Watch(after, cluster), tasks, ticks);
       const hints = marks.map((mark, i) => tasks[i]?.hints?.[mark.hint ?? -1]?.text);
       expect.soft([passes, hints.join(' ')], steps.join('; ')).toEqual([false, expect.stringContaining(hint)]);
     }

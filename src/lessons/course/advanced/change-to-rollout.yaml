@@ -116,7 +116,7 @@ stops:
         example: |
           docker build -t hello:1 .
           kind load docker-image hello:1
-        told: all
+        told: [hello]
         until:
           - &loaded { ran: kind load }
           - &overwritten { succeeds: 'kubectl run trial --image=hello:1 && sleep 5 && kubectl exec trial -- wget -qO- 127.0.0.1:8080', contains: Welcome }
@@ -165,7 +165,7 @@ stops:
     intro: Let's do it properly. `hello:1` is the first version again, and your change is still in `server.js`.
     tasks:
       - text: Build your change as `hello:2`, and let kind load that image into the nodes.
-        told: all
+        told: [hello]
         until:
           - *loaded
           - &second { succeeds: 'kubectl run trial --image=hello:2 && sleep 5 && kubectl exec trial -- wget -qO- 127.0.0.1:8080', contains: Welcome }

@@ -71,7 +71,7 @@ stops:
       - text: Add the line `COPY server.js .` below `WORKDIR`, and build the image.
         example: docker build -t hello:1 .
         mark: WORKDIR
-        told: all
+        told: [hello]
         until:
           - &built { ran: docker build }
           - &answers { succeeds: 'docker run -d -p 18080:8080 hello:1 && sleep 2 && curl -s localhost:18080', contains: Hello }
@@ -99,7 +99,7 @@ stops:
     tasks:
       - text: Start a container from your image.
         example: docker run -d --name hello -p 8080:8080 hello:1
-        told: all
+        told: [hello]
         until:
           - { ran: docker }
           - { succeeds: 'curl -s localhost:8080', contains: Hello }
@@ -220,7 +220,7 @@ stops:
     tasks:
       - text: Remove the container and the image from your laptop.
         example: docker rm -f hello && docker rmi hello:1
-        told: all
+        told: [hello]
         until:
           - { ran: docker }
           - { not: { succeeds: 'docker image inspect hello:1' } }
