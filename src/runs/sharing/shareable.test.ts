@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { encodeBase64, hash32 } from '../../engine/cluster.ts';
 import { bySuite } from '../../engine/testing/effort.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
+import { passwordComment } from '../../model/network/password-fields.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { type Shareable, withNewHashes } from '../../model/runs/sharing.ts';
@@ -93,6 +94,30 @@ it('a run without Secrets leaves as it is, whatever its keys are called', () => 
 it('an object that is called like a database client is no login', () => {
   const lines = [`kubectl patch deployment mongo -p '{"spec":{"replicas":"many"}}'`, 'kubectl logs deploy/mysql -pf'];
   expect(shared(played(lines)).replaced).toEqual([]);
+});
+
+it('a .env file is listed, and keeps the settings that its app needs', () => {
+  const settings = 'PORT=3000\nNODE_ENV=production\nDB_HOST=db1\nCACHE=redis://cache:6379\nMODE=fancy\n';
+  const files = { '.env': `${settings}API_KEY=real\nOTHER=letmein\nPIN=1234\n`, 'app.js': "mode === 'fancy'" };
+  const { run, replaced } = shared(played([{ act: 'copyFiles', terminal: '1', files }, 'cat .env app.js']));
+  expect(Object(run.inputs[0]?.input).files['.env']).toBe(
+    `${settings}API_KEY=standin1\nOTHER=standin2\nPIN=standin3\n`,
+  );
+  expect(replaced).toEqual([{ is: 'login', name: '.env' }]);
+});
+
+it('a cookie gets a stand-in, unless it is a plain word or the cluster has made it up', () => {
+  const player = played(['openssl rand -hex 12']);
+  const [made] = /[\da-f]{24}/.exec(player.cluster.terminal('1').text) ?? [];
+  player.type(`curl localhost:9 -b 'theme=dark; id=${made}; session=Tr0ub4dor' -H 'Cookie: a=Zq7Kvw9'`);
+  expect(contentOf(shared(player).run)).toContain(`theme=dark; id=${made}; session=standin1' -H 'Cookie: a=standin2'`);
+});
+
+it("only a form's password fields get stand-ins, also when it is sent again", () => {
+  const line = "curl localhost:9 --data-binary 'user=admin&word=admin'";
+  const { run, replaced } = shared(played([line + passwordComment(['word']), line]));
+  expect(JSON.stringify(run.inputs).match(/user=admin&word=standin1/g)).toHaveLength(2);
+  expect(replaced).toEqual([{ is: 'login', name: 'Browser' }]);
 });
 
 it('a value is found in base64 at any alignment', () => {

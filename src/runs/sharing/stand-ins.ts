@@ -10,7 +10,9 @@ import { ShellValues, unquoted } from './shell-values.ts';
 import { type Edit, inputAt, looseTexts, overlaps, rewritten, type Site, type Text, textAt, textsOf } from './texts.ts';
 import { isDistinctive, isStandIn, isWholeWord, piecesOf, replacing, STAND_IN, sitesOf, standInFor } from './values.ts';
 import { groupsIn, WORD, type Written } from './written.ts';
+import { writtenEnvFiles } from './written-env-files.ts';
 import { writtenLogins } from './written-logins.ts';
+import { writtenRequests } from './written-requests.ts';
 import { writtenSecrets } from './written-secrets.ts';
 
 type Arrival = Extract<Seen, { is: 'value' }>;
@@ -30,7 +32,11 @@ const AS_CREDENTIAL =
 
 export function writtenIn(texts: readonly Text[], inputs: readonly RunInput[] = []): Written[] {
   const shell = new ShellValues(texts);
-  return texts.flatMap((text) => [...writtenSecrets(text, shell, inputs), ...writtenLogins(text, shell)]);
+  return [
+    ...texts.flatMap((text) => [...writtenSecrets(text, shell, inputs), ...writtenLogins(text, shell)]),
+    ...writtenEnvFiles(texts, shell),
+    ...writtenRequests(texts),
+  ];
 }
 
 export class StandIns {

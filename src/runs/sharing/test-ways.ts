@@ -1,5 +1,6 @@
 /** Ways in which a user gives a value to a Secret, or logs in with it. */
 import { encodeBase64 } from '../../engine/cluster.ts';
+import { passwordComment } from '../../model/network/password-fields.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { quoted } from '../../model/text/shell-word.ts';
 
@@ -24,6 +25,16 @@ const chart = (name: string, entry: string, value = 'none'): Act =>
     [`${name}/values.yaml`]: `colour: ${json(value)}\n`,
     [`${name}/templates/one.yaml`]: manifest(name, `data:\n  entry: {{ ${entry} | b64enc }}`),
   });
+
+const built = (name: string, file: string, text: string): (Act | string)[] => [
+  copy({ [`${name}/Dockerfile`]: 'FROM alpine\nCOPY . .\n', [`${name}/${file}`]: text }),
+  `docker build -t ${name} ${name}`,
+];
+const query = (value: string): string =>
+  `user=a&word=${encodeURIComponent(value).replaceAll("'", '%27').replaceAll('%20', '+').replaceAll('!', '%21').replaceAll('~', '%7E')}`;
+const fromForm = (line: string): string[] => [line + passwordComment(['word'])];
+const postedInBase64 = (body: string): string[] =>
+  fromForm(`echo ${encodeBase64(body)} | base64 -d | curl localhost:9 --data-binary @-`);
 
 /** Each of these ends with a Secret of that name in the cluster. */
 export const SECRET_WAYS: Readonly<Record<string, Way>> = {
@@ -174,5 +185,25 @@ export const OTHER_WAYS: Readonly<Record<string, Way>> = {
   'curl -u': (_, value) => [`curl -u ${quoted(`robot:${value}`)} localhost:9`],
   'a URL with a password': (_, value) => [`curl ${quoted(`http://robot:${encodeURIComponent(value)}@localhost:9/`)}`],
   'a header': (_, value) => [`curl -H 'Authorization: Basic ${encodeBase64(`robot:${value}`)}' localhost:9`],
+  '.env in an image': (name, value) => built(name, '.env', `PORT=3000\nAPI_KEY=${value}\n`),
+  '.env.local with quotes and CRLF': (name, value) =>
+    built(name, '.env.local', `\uFEFFexport API_KEY=\`${value}\` # ours\r\n# OLD_KEY=${value}\r\n`),
+  '.env from echo': (_, value) => [`echo ${quoted(`API_KEY=${value}`)} >> .env`],
+  '--env-file': (name, value) => [
+    copy({ [`${name}.list`]: `API_KEY=${value}\n` }),
+    `docker run --env-file ${name}.list alpine true`,
+  ],
+  '.npmrc in an image': (name, value) => built(name, '.npmrc', `//npm.example.com/:_authToken=${json(value)}\n`),
+  'a private key in an image': (name, value) =>
+    built(
+      name,
+      'id_rsa',
+      pem('RSA PRIVATE KEY', `Proc-Type: 4,ENCRYPTED\n\n${encodeBase64(`key ${value}`.padEnd(45, '#'))}`),
+    ),
+  'a posted form': (_, value) => fromForm(`curl localhost:9 --data-binary ${quoted(query(value))}`),
+  'a form with GET': (_, value) => fromForm(`curl ${quoted(`localhost:9/?${query(value)}`)}`),
+  'a multipart form': (_, value) =>
+    postedInBase64(`--b\r\nContent-Disposition: form-data; name="word"\r\n\r\n${value}\r\n--b--\r\n`),
+  'a form in plain text': (_, value) => postedInBase64(`user=a\r\nword=${value}\r\n`),
   htpasswd: (name, value) => [`htpasswd -bc ${name} robot ${quoted(value)}`],
 };

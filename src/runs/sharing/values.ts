@@ -4,7 +4,7 @@ import { type Site, stringsIn, type Text, textAt, whole } from './texts.ts';
 export const STAND_IN = 'standin';
 
 const URL_PARTS = /^([a-z][\w+.:-]*):\/\/(?:([^:/@\s]*)(?::(\S*))?@)?([^/:?\s]*)(?::\d+)?([^?\s]*)(?:\?(\S*))?$/i;
-const IN_CLUSTER = /^[a-z\d-]*$|\.svc(\.cluster\.local)?$/;
+export const IN_CLUSTER = /^[a-z\d-]*$|\.svc(\.cluster\.local)?$/;
 const SETTING = /^(?:- |export )?["']?[\w.-]+["']?(?:\s*[=:]\s*|\s+)([^=\s].*?)[,;]?$/;
 /** Lines that only give a file its shape. */
 const SHAPE = /^-----(BEGIN|END) .*-----$|^\[[\w. -]*\]$|^(- )?[\w.-]+\s*[:={]\s*[|>[{]?-?$/;
@@ -110,6 +110,8 @@ function spellingsOf(letter: string): string {
   );
   const spellings = [
     ...(letter === "'" ? [`'\\\\''`, `'"'"'`, `''`] : []),
+    // A form sends a space as a plus sign.
+    ...(letter === ' ' ? ['\\+'] : []),
     `\\\\{0,3}${units.map((unit) => `\\u${unit}`).join('')}`,
     units.map((unit) => `\\\\{1,2}u${anyCase(unit)}`).join(''),
     percent.join(''),

@@ -51,7 +51,11 @@ const ANYWHERE: readonly (readonly [string, RegExp])[] = [
   ['Authorization', /Authorization["']?: *["']?(?:Bearer|Basic|token) +([^\s'"]+)/dgi],
   ['SQL', /\b(?:(?:USER|ROLE)\b.*\bPASSWORD|IDENTIFIED (?:WITH \w+ )?BY) +\\?'([^'\n]*[^'\\\n])\\?'/dgi],
   ['psql', /\bpsql\b.*[\s"']password=([^\s'"]+)/dg],
-  ['PRIVATE KEY', /(-----BEGIN [A-Z ]*PRIVATE KEY-----[^-]+-----END [A-Z ]*-----)/dg],
+  ['PRIVATE KEY', /(-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----(?:[^-]|-(?!-))+-----END [A-Z ]*-----)/dg],
+  [
+    '.npmrc',
+    /(?:(?:^|[:'"]|\bset )_(?:authToken|auth|password) *=|:_authToken |\bnpmAuthToken:) *("(?:\\.|[^"\\\n])*"|[^\s'"]+)/dgm,
+  ],
 ];
 
 /** Files that are known by what they contain, and their fields that prove who somebody is. */

@@ -52,7 +52,8 @@ export function follow(session: Session, visit: Visit): Promise<void> {
 /** The answer to a form is reloaded by sending the form again. */
 export function reload(session: Session): Promise<void> {
   const { address, answer } = browserStore(session).getState();
-  return follow(session, { address, posted: answer?.address === address ? answer.posted : undefined });
+  const sent = answer?.address === address ? answer : undefined;
+  return follow(session, { address, posted: sent?.posted, passwordFields: sent?.passwordFields });
 }
 
 export function goBack(session: Session): Promise<void> {

@@ -97,7 +97,15 @@ function makeForm(
       button?.[key] ?? served.get(form)?.[key];
     const address = addressOf(setting('target') || page.address, page.base);
     const fields = [...new FormData(form, event.submitter)].map(([name, value]) => [name, String(value)] as const);
-    if (address !== undefined)
-      follow(visitOf({ address, method: setting('method'), encoding: setting('encoding'), fields }));
+    if (address === undefined) return;
+    // A field may stand outside its form, and may hide the form's `elements` with its name.
+    const inputs = [...served.keys()].filter(({ localName }) => localName === 'input') as HTMLInputElement[];
+    const passwordFields = inputs
+      .filter((input) => input.form === form && input.type === 'password' && input.name !== '')
+      .map(({ name }) => name);
+    follow({
+      ...visitOf({ address, method: setting('method'), encoding: setting('encoding'), fields }),
+      passwordFields,
+    });
   });
 }

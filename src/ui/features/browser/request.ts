@@ -1,6 +1,7 @@
 /** The Browser asks with curl, at a terminal that is not shown. Its requests are part of the run like any other. */
 import { BROWSER_AGENT } from '../../../model/laptop.ts';
 import { addressOfHost, addressOfNode, nodeWithPort } from '../../../model/network/browser-addresses.ts';
+import { passwordComment } from '../../../model/network/password-fields.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import type { Endpoint } from '../../../model/views/packet.ts';
@@ -38,6 +39,8 @@ export interface Visit {
   readonly address: string;
   /** What a form sends with POST. */
   readonly posted?: { readonly type: string; readonly body: string } | undefined;
+  /** The names of the form's password fields, whose values must not be shared. */
+  readonly passwordFields?: readonly string[] | undefined;
   /** It is a file of the page that was loaded last. The answer's body then has one character for each byte. */
   readonly isFile?: boolean | undefined;
 }
@@ -52,7 +55,7 @@ export interface Page {
   readonly body: string;
 }
 
-export interface Answer extends Pick<Visit, 'posted'> {
+export interface Answer extends Pick<Visit, 'posted' | 'passwordFields'> {
   /** After redirects. */
   readonly address: string;
   readonly page?: Page;
@@ -82,12 +85,12 @@ export async function load(session: Session, first: Visit): Promise<Answer> {
     if (url === undefined || !/^https?:$/.test(url.protocol))
       return { address: url?.href ?? first.address, trouble: 'no-address' };
     const cookie = cookiesFor(jar.cookies, url, session.mirror.now);
-    const answer = await ask(session, url, { posted, isFile: first.isFile, cookie });
+    const answer = await ask(session, url, { ...first, posted, cookie });
     const { page } = answer;
     if (page === undefined) return answer;
     jar.cookies = withCookies(jar.cookies, url, page.headers, session.mirror.now);
     const next = REDIRECTS.includes(page.status) && headerOf(page, 'location');
-    if (!next || !URL.canParse(next, url)) return { ...answer, posted };
+    if (!next || !URL.canParse(next, url)) return { ...answer, posted, passwordFields: first.passwordFields };
     if (page.status < 307) posted = undefined;
     url = new URL(next, url);
   }
@@ -127,7 +130,7 @@ async function request(session: Session, url: URL, flags: readonly string[], ask
   const forwarded = LOCALHOST.test(url.hostname)
     ? (await source.query({ ask: 'laptop' })).forwards?.[portOf(url)]
     : undefined;
-  await type(`${lineOf(address, flags, asking)}\n`);
+  await type(`${lineOf(address, flags, asking)}${passwordComment(asking.passwordFields ?? [])}\n`);
   for (;;) {
     const { hasUnread, waitsFor, download } = await lookAt(session, TERMINAL);
     // Nothing fetches for this terminal, so the address has not been contacted.
