@@ -78,6 +78,8 @@ export interface Container {
   readonly apps?: Readonly<Record<string, object>>;
   /** The limit of Orrery's at which one of those has ended, as a sentence. */
   readonly limitMet?: string;
+  /** The real bytes that those keep in files, and whether the log says that they have come to the limit. */
+  readonly appFiles?: { readonly bytes: number; readonly isNoted?: true };
   /** The memory that its unfinished requests take. */
   readonly queuedBytes?: number;
   /** It has ended in the middle of a line. */

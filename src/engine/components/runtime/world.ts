@@ -209,7 +209,7 @@ function launched(
 }
 
 /** Runs a server, an interpreter or a program that nobody has described, as its description says. */
-function* runSoftware(argv: readonly string[], io: Io<ContainerWorld>): Run {
+export function* runSoftware(argv: readonly string[], io: Io<ContainerWorld>): Run {
   const { world } = io;
   if (baseName(argv[0] ?? '') === 'nginx' && argv.includes('-s')) {
     world.signalServer(NGINX_SIGNALS[option(argv, 's') ?? ''] ?? 'TERM');

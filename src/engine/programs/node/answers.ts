@@ -7,7 +7,7 @@ import { sizeOf } from '../../os/shell/bulk.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { NO_ANSWER, RAW, STAND_IN } from '../../os/shell/network.ts';
 import { type App, appAt, feed, type Place, store, withLastAnswer } from './app.ts';
-import { affordableAt, OF_CLIENT, OF_USERS, spent } from './budget.ts';
+import { type Allowance, affordableAt, isCostly, OF_CLIENT, OF_USERS, spent } from './budget.ts';
 import type { NodeRequest, NodeResponse } from './protocol.ts';
 
 const CLOSED: HttpAnswer = { status: NO_ANSWER, body: '' };
@@ -22,18 +22,20 @@ export function answer({ state, row, program, request, upMs, at }: Exchange): Ht
   if (request.method === RAW) return { status: 200, body: '', headers: STAND_IN };
   const place = { state, id: row.id, key, now: before.since + upMs, wallNow: at };
   const line = `${request.method ?? 'GET'} ${request.path}`;
-  const source = request.method === undefined ? 'users' : (request.client?.split(':')[0] ?? '');
-  const allowance = request.method === undefined ? OF_USERS : OF_CLIENT;
-  const isSpent = affordableAt(before.budgets, source, allowance) > place.now;
-  const repeat = (isSpent || before.held.length >= HELD_MAX) && !request.isFromKubelet && repeated(place, before, line);
+  const { source, allowance } = payerOf(request);
+  const isSpent = (account: string): boolean => affordableAt(before.budgets, account, allowance) > place.now;
+  // Beyond its budget a source has a second one, for requests that the process has no last answer to.
+  const account = isSpent(source) ? `${source} new` : source;
+  const isFull = before.held.length >= HELD_MAX && !request.isFromKubelet;
+  const repeat = (isSpent(source) || isFull) && repeated(place, before, line, isFull, isSpent(account));
   if (repeat) return repeat;
 
   const id = lowestFree(before);
   const fed = feed(place, before, requestOf(request, id));
   const own = fed.answered.find((one) => one.id === id);
   let { app } = fed;
-  if (fed.steps > 0 && !request.isFromKubelet) {
-    if (!isSpent) app = { ...app, budgets: spent(app.budgets, source, allowance, fed.steps, place.now) };
+  if (request.isFromKubelet ? isCostly(fed.steps) : fed.steps > 0) {
+    app = { ...app, budgets: spent(app.budgets, account, allowance, fed.steps, place.now) };
     if (own?.response) app = withLastAnswer(app, { line, delayMs: 0, response: own.response });
   }
   const hasWork = app.hasNews || app.unsent.length > 0 || app.nextTimerAt !== before.nextTimerAt;
@@ -53,10 +55,28 @@ export function answer({ state, row, program, request, upMs, at }: Exchange): Ht
   };
 }
 
-/** What the process has done with such a request before, if it has had one. */
-function repeated(place: Place, app: App, line: string): HttpAnswer | undefined {
-  const last = app.lastAnswers.find((one) => one.line === line);
-  if (!last && app.held.length < HELD_MAX && !app.held.some((one) => one.line === line)) return undefined;
+function payerOf({ isFromKubelet, method, client }: Incoming): { source: string; allowance: Allowance } {
+  if (isFromKubelet) return { source: 'probes', allowance: OF_CLIENT };
+  if (method === undefined) return { source: 'users', allowance: OF_USERS };
+  return { source: client?.split(':')[0] ?? '', allowance: OF_CLIENT };
+}
+
+const withoutQuery = (line: string): string => line.replace(/\?.*/s, '');
+
+/** What the process has done with such a request before, if it has had one. When nothing is left, the nearest will do. */
+function repeated(
+  place: Place,
+  app: App,
+  line: string,
+  isFull: boolean,
+  hasNothingLeft: boolean,
+): HttpAnswer | undefined {
+  const { lastAnswers, held } = app;
+  let last = lastAnswers.find((one) => one.line === line);
+  if (!last && !isFull && !held.some((one) => one.line === line)) {
+    if (!hasNothingLeft) return undefined;
+    last = lastAnswers.findLast((one) => withoutQuery(one.line) === withoutQuery(line)) ?? lastAnswers.at(-1);
+  }
   noteAssumption(place.state, place.id, place.wallNow, {
     unknown: "running this app's code for so many requests",
     outcome: 'some of them get its last answer again, and do not reach it',

@@ -13,9 +13,10 @@ import type { FileSystem } from '../../os/shell/file-system.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
 import type { Budgets } from './budget.ts';
 import { advance, isOfThisBuild, memoryBytesOf, type NodeMemory } from './machine/index.ts';
-import { LIMITS, TOO_MUCH } from './machine/limits.ts';
+import { FILES_FULL, LIMITS, TOO_MUCH } from './machine/limits.ts';
+import { NO_OUTPUT } from './machine/output.ts';
 import type { NodeCall, NodeInput, NodeOutput, NodeResponse, NodeSystem } from './protocol.ts';
-import { filesForNode, noteOfLimit, unixMs } from './system.ts';
+import { filesForNode, noteOfLimit, type Quota, unixMs } from './system.ts';
 
 export interface App {
   readonly argv: readonly string[];
@@ -124,7 +125,8 @@ export function feed(place: Place, app: App, input: NodeInput): Fed {
   }
   let { draws } = app;
   const random = (): number => hash32(`${draws++} ${place.id} ${place.key}`) / 2 ** 32;
-  const { memory, output, steps } = advance(app.memory, input, systemAt(place, random));
+  const { memory, output: claimed, steps } = advance(app.memory, input, systemAt(place, random));
+  const output = bounded(claimed, app, input, unixMs(place.wallNow));
   const { listening, handles, nextTimerAt, calls, answered, exitCode, limit } = output;
   const allowed = rowAt(place).config.linux.memoryLimitBytes;
   // The kernel would have killed it before it came to Orrery's limit.
@@ -147,12 +149,45 @@ export function feed(place: Place, app: App, input: NodeInput): Fed {
       draws,
       unsent: [...app.unsent, ...calls],
     };
-  for (const { id, response } of answered) next = withOutcome(place, next, id, response);
+  const heldIds = new Set(app.held.map(({ id }) => id));
+  for (const { id, response } of answered) if (heldIds.delete(id)) next = withOutcome(place, next, id, response);
   if (limit) {
     if (app.isOfContainer) place.state.containers.set(place.id, { ...rowAt(place), limitMet: limit });
     next = written(place, next, [{ text: (next.partial && '\n') + noteOfLimit(limit), isError: true }]);
   }
   return { app: exitCode === undefined ? next : ended(next, exitCode), answered, steps };
+}
+
+/** Node.js has no longer timer. */
+const TIMER_MAX_MS = 2 ** 31;
+/** What a call that waits takes beside its text. */
+const CALL_BYTES = 1024;
+
+/** An app can forge its output, so this holds it to what a real process could have done. */
+function bounded(output: NodeOutput, { unsent }: App, input: NodeInput, now: number): NodeOutput {
+  const { calls, nextTimerAt, printed } = output;
+  const waiting = calls.length > 0 ? [...unsent, ...calls] : [];
+  if (waiting.reduce((sum, call) => sum + CALL_BYTES + JSON.stringify(call).length, 0) > LIMITS.memoryMiB * 2 ** 20)
+    return { ...NO_OUTPUT, printed, exitCode: 1, limit: TOO_MUCH };
+  if (nextTimerAt === undefined) return output;
+  // A timer's input runs all that are due. After any other, one may still be overdue.
+  const earliest = input.is === 'timer' ? now + 1 : 0;
+  return { ...output, nextTimerAt: Math.min(Math.max(nextTimerAt, earliest), now + TIMER_MAX_MS) };
+}
+
+function quotaAt(place: Place): Quota {
+  const account = (): NonNullable<Container['appFiles']> => rowAt(place).appFiles ?? { bytes: 0 };
+  const change = (to: Partial<Container['appFiles']>): void =>
+    void place.state.containers.set(place.id, { ...rowAt(place), appFiles: { ...account(), ...to } });
+  return {
+    used: () => account().bytes,
+    setUsed: (bytes) => change({ bytes }),
+    refuse: () => {
+      if (account().isNoted) return;
+      change({ isNoted: true });
+      appendLog(place.state, place.id, place.wallNow, [OWN_PREFIX + FILES_FULL]);
+    },
+  };
 }
 
 function systemAt(place: Place, random: () => number): NodeSystem {
@@ -162,7 +197,7 @@ function systemAt(place: Place, random: () => number): NodeSystem {
     ...filesForNode(() => {
       files ??= filesOf(state, rowAt(place), wallNow);
       return files;
-    }),
+    }, quotaAt(place)),
     now: () => unixMs(wallNow),
     random,
     isPortTaken: (port) => neighboursOf(state, rowAt(place)).some((row) => hasPort(row, port, place)),
@@ -185,13 +220,30 @@ function hasPort(row: Container, port: number, { key: own, now }: Place): boolea
 /** containerd cuts lines of this length. */
 const LINE_MAX = 16_384;
 
+/** The result is a copy, because a slice of a string keeps the whole of it alive. */
+const cut = (line: string): string => JSON.parse(JSON.stringify(line.slice(0, LINE_MAX)));
+
+/** For output that reaches the log through the shell. */
+export function withShortLines(printed: NodeOutput['printed']): NodeOutput['printed'] {
+  let column = 0;
+  return printed.map(({ text, isError }) => {
+    const lines = text.split('\n').map((line, index) => {
+      if (index > 0) column = 0;
+      const kept = cut(line.slice(0, LINE_MAX - column));
+      column += kept.length;
+      return kept;
+    });
+    return { text: lines.join('\n'), isError };
+  });
+}
+
 /** Output goes straight to the log where it can, because waking the shell costs more than a request does. */
 export function written({ state, id, wallNow }: Place, app: App, printed: NodeOutput['printed']): App {
   if (printed.length === 0) return app;
   if (!app.isLogged) return { ...app, printed: [...app.printed, ...printed], hasNews: true };
   const lines = (app.partial + printed.map(({ text }) => text).join('')).split('\n');
   const partial = (lines.at(-1) as string).length > LINE_MAX ? '' : (lines.pop() as string);
-  if (lines.length > 0) appendLog(state, id, wallNow, lines);
+  if (lines.length > 0) appendLog(state, id, wallNow, lines.map(cut));
   return partial === app.partial ? app : { ...app, partial };
 }
 

@@ -24,6 +24,8 @@ export const affordableAt = (budgets: Budgets, source: string, { atOnce, perSeco
 /** A run that takes more steps of the interpreter counts as several. A request to Express takes far fewer. */
 const STEPS_PER_RUN = 2_000_000;
 
+export const isCostly = (steps: number): boolean => steps >= STEPS_PER_RUN;
+
 export function spent(budgets: Budgets, source: string, { perSecond }: Allowance, steps: number, now: number): Budgets {
   const runs = Math.max(1, Math.floor(steps / STEPS_PER_RUN));
   const owing = Object.entries(budgets).filter(([, until]) => until > now);

@@ -6,6 +6,7 @@ import type { Io, Outcome, Run } from '../../os/shell/world.ts';
 import { node } from './node-command.ts';
 import { packageManager } from './npm/index.ts';
 import { hasPackage, mainOf } from './npm/project.ts';
+import { runUnknown, UnknownProject } from './unknown-files.ts';
 
 /** Each program of `OF_NODE`, by the name that it is called by. It works in any shell's world. */
 export function* run(argv: readonly string[], io: Io): Run {
@@ -20,7 +21,12 @@ export function* run(argv: readonly string[], io: Io): Run {
   // It makes pnpm available.
   if (name === 'corepack') return io.world.writeFile(INSTALLED_MARK, '', false) ? 0 : 1;
   if (name === 'npx') return npx(args, io);
-  return packageManager(name, args, io);
+  try {
+    return packageManager(name, args, io);
+  } catch (error) {
+    if (!(error instanceof UnknownProject)) throw error;
+    return yield* runUnknown(argv, io);
+  }
 }
 
 /** Those of nodemon's own options that take a value, and those that take none. */

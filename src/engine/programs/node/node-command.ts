@@ -6,8 +6,10 @@ import { print, read } from '../../os/shell/tools/io.ts';
 import type { Io, Run } from '../../os/shell/world.ts';
 import type { Order, Report } from './drive.ts';
 import { advance } from './machine/index.ts';
+import { FILES_FULL, LIMITS, TOO_LONG_IN_ALL } from './machine/limits.ts';
 import type { NodeOutput, NodeStart, NodeSystem } from './protocol.ts';
-import { filesForNode, noteOfLimit, unixMs } from './system.ts';
+import { filesForNode, noteOfLimit, type Quota, unixMs } from './system.ts';
+import { hasUnknownScript, runUnknown } from './unknown-files.ts';
 
 /** For an image that does not say which it has. */
 const USUAL_VERSION = '22.21.1';
@@ -32,6 +34,7 @@ export function* node(argv: readonly string[], io: Io): Run {
     if (script.trim() === '') return 0;
     args = ['-e', script, ...args.slice(1)];
   }
+  if (hasUnknownScript(args, io)) return yield* runUnknown(argv, io);
   const { own: pid, shell } = io.pids();
   const start: NodeStart = {
     is: 'start',
@@ -72,6 +75,21 @@ function show(io: Io, printed: NodeOutput['printed']): void {
   }
 }
 
+function quotaFor(io: Io): Quota {
+  let used = 0;
+  let isNoted = false;
+  return {
+    used: () => used,
+    setUsed: (bytes) => {
+      used = bytes;
+    },
+    refuse: () => {
+      if (!isNoted) io.errText(noteOfLimit(FILES_FULL));
+      isNoted = true;
+    },
+  };
+}
+
 /** How many timers a process may run in a world without a runtime. */
 const TIMERS_MAX = 1000;
 
@@ -80,20 +98,26 @@ function* runToEnd(start: NodeStart, io: Io): Run {
   const { world } = io;
   let now = unixMs(world.wallNow);
   const system: NodeSystem = {
-    ...filesForNode(() => world),
+    ...filesForNode(() => world, quotaFor(io)),
     now: () => now,
     random: () => world.random(),
     isPortTaken: () => false,
   };
-  let { memory, output } = advance(undefined, start, system);
+  let { memory, output, steps } = advance(undefined, start, system);
+  let stepsInAll = 0;
   for (let timers = 0; ; timers++) {
     show(io, output.printed);
     if (output.limit) io.errText(noteOfLimit(output.limit));
     if (output.exitCode !== undefined) return output.exitCode;
     if (output.calls.length > 0) throw new NotModelled('a request that Node.js sends from here');
     if (output.nextTimerAt === undefined || timers === TIMERS_MAX) break;
+    stepsInAll += steps;
+    if (stepsInAll > LIMITS.stepsInAll) {
+      io.errText(noteOfLimit(TOO_LONG_IN_ALL));
+      return 1;
+    }
     now = Math.max(now, output.nextTimerAt);
-    ({ memory, output } = advance(memory, { is: 'timer' }, system));
+    ({ memory, output, steps } = advance(memory, { is: 'timer' }, system));
   }
   yield { for: 'signal' };
   return 0;

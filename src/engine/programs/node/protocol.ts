@@ -78,6 +78,9 @@ export interface NodeOutput {
   readonly limit?: string;
 }
 
+/** Linux's limit for the length of a path. */
+export const PATH_MAX = 4096;
+
 /** All that a process can reach. Paths are absolute. A change gives an error code such as `EACCES`, or nothing. */
 export interface NodeSystem {
   /** Milliseconds since 1970. */

@@ -10,7 +10,7 @@ import type { LateAnswer } from '../../os/network/messages.ts';
 import type { HttpReply } from '../../os/shell/network.ts';
 import { answerOf } from './answers.ts';
 import { type App, appAt, appsOf, ended, feed, type Held, type Place, store } from './app.ts';
-import { affordableAt, OF_OWN_WORK, spent } from './budget.ts';
+import { affordableAt, isCostly, OF_OWN_WORK, spent } from './budget.ts';
 import { questionOf, replyOf } from './calls.ts';
 import type { NodeReply } from './protocol.ts';
 import { unixMs } from './system.ts';
@@ -98,8 +98,10 @@ function afterTimer(place: Place, before: App): App {
       outcome: 'they are slowed down to twice a second',
     });
   const { app, answered, steps } = feed(place, before, { is: 'timer' });
-  // The sender of a request has paid for the timer that answers it.
-  const budgets = answered.length > 0 ? app.budgets : spent(app.budgets, 'timers', OF_OWN_WORK, steps, now);
+  // The sender of a request has paid for an ordinary timer that answers it. An app can claim to answer any request.
+  const waiting = new Set(before.held.filter(({ outcome }) => !outcome).map((one) => one.id));
+  const isPaid = !isCostly(steps) && answered.some((one) => waiting.has(one.id));
+  const budgets = isPaid ? app.budgets : spent(app.budgets, 'timers', OF_OWN_WORK, steps, now);
   return { ...app, budgets, turns: app.turns + 1 };
 }
 

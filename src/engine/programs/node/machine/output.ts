@@ -4,7 +4,8 @@ import type { NodeOutput } from '../protocol.ts';
 type Check = (value: unknown) => boolean;
 
 const isText: Check = (value) => typeof value === 'string';
-const isNumber: Check = (value) => typeof value === 'number';
+const isNumber: Check = Number.isFinite;
+const isSentence: Check = (value) => typeof value === 'string' && value.length <= 1000;
 const isBoolean: Check = (value) => typeof value === 'boolean';
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 const isHeaders: Check = (value) => isObject(value) && Object.values(value).every(isText);
@@ -13,8 +14,11 @@ function optional(check: Check): Check {
   return (value) => value === undefined || check(value);
 }
 
-function listOf(check: Check): Check {
-  return (value) => Array.isArray(value) && value.every(check);
+/** More ports or signals than any app has. */
+const FEW = 1024;
+
+function listOf(check: Check, most = Infinity): Check {
+  return (value) => Array.isArray(value) && value.length <= most && value.every(check);
 }
 
 function withFields(fields: Readonly<Record<string, Check>>): Check {
@@ -28,11 +32,11 @@ const isOutput = withFields({
   printed: listOf(withFields({ text: isText, isError: isBoolean })),
   answered: listOf(withFields({ id: isNumber, response: optional(isResponse) })),
   calls: listOf(withFields({ id: isNumber, url: isText, method: isText, headers: isHeaders, body: isText })),
-  listening: listOf(withFields({ port: isNumber, isLocal: isBoolean })),
-  handles: listOf(isText),
+  listening: listOf(withFields({ port: isNumber, isLocal: isBoolean }), FEW),
+  handles: listOf(isText, FEW),
   nextTimerAt: optional(isNumber),
   exitCode: optional(isNumber),
-  limit: optional(isText),
+  limit: optional(isSentence),
 });
 
 export function readOutput(json: string): NodeOutput | undefined {

@@ -9,7 +9,7 @@ import { type Examined, examine } from './fingerprint.ts';
 import { allocatedBytes, clearFreeChunks, collectGarbage, takeOverAllocation, usedEnd } from './heap.ts';
 import { Journal } from './journal.ts';
 import { RUNTIME, TAG } from './layout.ts';
-import { BROKEN, LIMITS, TOO_DEEP, TOO_LARGE, TOO_LONG, TOO_MUCH } from './limits.ts';
+import { BROKEN, LIMITS, TOO_DEEP, TOO_LARGE, TOO_LONG, TOO_MUCH, TOO_MUCH_SOURCE } from './limits.ts';
 import type { Argument } from './memory.ts';
 import { NO_OUTPUT, readOutput } from './output.ts';
 import { isTrue, lengthOf, newString, newValue, readString } from './values.ts';
@@ -32,6 +32,8 @@ const SPARE_FUEL = 20_000_000;
 const SPARE_MIB = 32;
 /** A call to the host costs this, and a step for each character in either direction. */
 const STEPS_PER_CALL = 200;
+/** About what parsing one character of source takes. */
+const STEPS_PER_PARSED = 10;
 /** The memory may be in the middle of any change. */
 const OUT_OF_FUEL = 'out of fuel';
 
@@ -152,6 +154,7 @@ export class Runner extends Interpreter {
     const { guest, journal } = this;
     if (Journal.knows(name)) return journal ? journal.call(name, args) : WITHOUT_SYSTEM[name];
     if (name === 'reads') return void journal?.fieldsRead.add(String(args[0]));
+    if (name === 'compile') this.payForParsing(String(args[0]));
     if (name === 'package') this.onPackage?.(String(args[0]));
     try {
       if (name === 'package') return guest.packageSource(String(args[0]));
@@ -162,6 +165,11 @@ export class Runner extends Interpreter {
       if (error instanceof EngineError || !(error instanceof Error)) throw error;
       return error;
     }
+  }
+
+  private payForParsing({ length }: string): void {
+    if (length > LIMITS.sourceMiB * 2 ** 20) throw new Stop(TOO_MUCH_SOURCE);
+    this.quickJS.burn(length * STEPS_PER_PARSED);
   }
 
   private readArgument(value: Pointer): Argument {

@@ -3,6 +3,7 @@ import { parseJson } from '../../../api/json.ts';
 import { above } from '../../../os/shell/file-system.ts';
 import { absolute } from '../../../os/shell/paths.ts';
 import type { Io } from '../../../os/shell/world.ts';
+import { isUnknownFile, UnknownProject } from '../unknown-files.ts';
 
 export type Names = Readonly<Record<string, string>>;
 
@@ -42,6 +43,7 @@ export const projectDirectory = ({ cwd, world }: Io): string =>
 export function readProject(io: Io, directory: string): Project {
   const path = absolute(directory, 'package.json');
   const text = io.world.readFile(path);
+  if (text === undefined && isUnknownFile(io, path)) throw new UnknownProject();
   if (text === undefined)
     throw new NpmError(
       [

@@ -141,6 +141,7 @@ const SYSTEM_ERRORS: Readonly<Record<string, readonly [number, string]>> = {
   EFBIG: [27, 'file too large'],
   ENOSPC: [28, 'no space left on device'],
   EROFS: [30, 'read-only file system'],
+  ENAMETOOLONG: [36, 'name too long'],
   ENOTEMPTY: [39, 'directory not empty'],
   EADDRINUSE: [98, 'address already in use'],
   EADDRNOTAVAIL: [99, 'address not available'],

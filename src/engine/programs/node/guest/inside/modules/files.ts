@@ -1,6 +1,6 @@
 /** The synchronous functions of fs, without `Sync` in their names. Source: Node's lib/fs.js. */
 import { dirname, join, resolve } from 'node:path';
-import type { NodeStat } from '../../../protocol.ts';
+import { type NodeStat, PATH_MAX } from '../../../protocol.ts';
 import { errnoOf, meaningOf, wrongType } from '../core/errors.ts';
 import { system } from '../core/host.ts';
 import { print, stopIfEnded } from '../core/output.ts';
@@ -45,7 +45,7 @@ function change(syscall: string, path: unknown, work: (path: string) => string |
 }
 
 const found = (path: unknown, syscall: string): NodeStat =>
-  system.stat(absolute(path)) ?? fail('ENOENT', syscall, path);
+  system.stat(absolute(path)) ?? fail(absolute(path).length > PATH_MAX ? 'ENAMETOOLONG' : 'ENOENT', syscall, path);
 
 class Entry {
   readonly #isDirectory: boolean;
