@@ -11,7 +11,7 @@ import { hasCapability } from './capabilities.ts';
 import { type EtcdToolWorld, etcdToolNamed, leadsToMachine } from './etcdctl.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
-import { codeFor, imageProgram, isInstalledNode } from './image-programs.ts';
+import { codeFor, imageProgram, isInstalledNode, NODE } from './image-programs.ts';
 import { kubectlVersionOf, softwareName } from './images.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { pidOffsetOf, processTable, unlistedProcessesOf } from './process-table.ts';
@@ -26,7 +26,7 @@ import {
   softwareOf,
   TASK_MS,
 } from './programs.ts';
-import { type Behaviour, type Launch, option } from './software/behaviour.ts';
+import { type Behaviour, type Launch, option, unknown } from './software/behaviour.ts';
 import { clientNamed, isClient } from './software/clients.ts';
 import { smallServers } from './software/servers.ts';
 import { writeData, writeLogFiles } from './software/startup.ts';
@@ -189,7 +189,9 @@ function launched(
     hasOpenInput,
     ...(input !== undefined && { input }),
   });
-  const found = softwareOf(state, container, launch);
+  // Node.js comes here only with an app whose files are not known.
+  const isNode = codeFor(launch.image, baseName(argv[0] ?? '')) === NODE;
+  const found = isNode ? unknown(launch, argv.join(' ')) : softwareOf(state, container, launch);
   const inherited = environmentOf(state, container);
   const own = started.env
     .map((one) => one.split(/=(.*)/s, 2))

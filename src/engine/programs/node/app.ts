@@ -185,7 +185,7 @@ function quotaAt(place: Place): Quota {
     refuse: () => {
       if (account().isNoted) return;
       change({ isNoted: true });
-      appendLog(place.state, place.id, place.wallNow, [OWN_PREFIX + FILES_FULL]);
+      appendLog(place.state, place.id, place.wallNow, [noteOfLimit(FILES_FULL).trimEnd()]);
     },
   };
 }

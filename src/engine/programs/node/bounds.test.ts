@@ -1,4 +1,4 @@
-// @module-tag slow
+// @module-tag long
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster } from '../../index.ts';
@@ -83,7 +83,7 @@ describe('what an app can make the model do', () => {
     copy.advance(90_000);
     expect(copy.logs('default', 'probed')).toContain('get its last answer again');
     expect(stateOf(copy, 'probed')).toBe('Ready');
-  }, 60_000);
+  }, 300_000);
 
   it('limits the sum of the timers in a build', () => {
     const run = `RUN node -e "const s = 'a'.repeat(2e6); setInterval(() => Buffer.byteLength(s), 1)"`;

@@ -32,8 +32,9 @@ function nameOf(path: unknown): string {
 
 const absolute = (path: unknown): string => resolve(nameOf(path));
 
-function fail(code: string, syscall: string, path?: unknown): never {
+function fail(cause: string, syscall: string, path?: unknown): never {
   const name = path === undefined ? undefined : nameOf(path);
+  const code = cause === 'ENOENT' && (name?.length ?? 0) > PATH_MAX ? 'ENAMETOOLONG' : cause;
   const error = new Error(`${code}: ${meaningOf(code)}, ${syscall}${name === undefined ? '' : ` '${name}'`}`);
   throw Object.assign(error, { errno: errnoOf(code), code, syscall }, name !== undefined && { path: name });
 }
@@ -45,7 +46,7 @@ function change(syscall: string, path: unknown, work: (path: string) => string |
 }
 
 const found = (path: unknown, syscall: string): NodeStat =>
-  system.stat(absolute(path)) ?? fail(absolute(path).length > PATH_MAX ? 'ENAMETOOLONG' : 'ENOENT', syscall, path);
+  system.stat(absolute(path)) ?? fail('ENOENT', syscall, path);
 
 class Entry {
   readonly #isDirectory: boolean;
