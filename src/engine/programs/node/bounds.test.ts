@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag slow
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster } from '../../index.ts';
@@ -75,7 +75,7 @@ describe('what an app can make the model do', () => {
     expect(copy.logs('default', 'counter')).toContain('get its last answer again');
   }, 60_000);
 
-  it('rations costly probes', () => {
+  it('rations costly probes', { tags: ['long'], timeout: 300_000 }, () => {
     const copy = createCluster({ seed: 1, workers: 1 });
     const handler = 'for (let i = 0; i < 25; i++) Buffer.byteLength(long); res.end(String(Date.now()))';
     const code = serverWith(handler, "const long = 'a'.repeat(2e6);");
@@ -83,7 +83,7 @@ describe('what an app can make the model do', () => {
     copy.advance(90_000);
     expect(copy.logs('default', 'probed')).toContain('get its last answer again');
     expect(stateOf(copy, 'probed')).toBe('Ready');
-  }, 300_000);
+  });
 
   it('limits the sum of the timers in a build', () => {
     const run = `RUN node -e "const s = 'a'.repeat(2e6); setInterval(() => Buffer.byteLength(s), 1)"`;
