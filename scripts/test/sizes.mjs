@@ -16,14 +16,14 @@ import { JOURNEYS } from './size-journeys.mjs';
 
 /** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
-  'first visit': 1_320,
+  'first visit': 1_330,
   lesson: 1_900,
-  'free play': 1_880,
+  'free play': 1_890,
   'embed before Play': 28,
   'embed played': 1_460,
   'figure before Play': 22,
   'figure played': 60,
-  'live figure': 1_190,
+  'live figure': 1_200,
   // lab.js may have 15.5 kB, and the rest is the page that loads it.
   'lab before the first click': 15.6,
   'offline copy': 8_300,

@@ -33,6 +33,8 @@ export class Copies {
   readonly #own: string;
   /** By file: what is being written to this build's copy. */
   readonly #writes = new Map<string, Promise<void>>();
+  /** By their languages: the downloads under way. On a slow network, a page asks again before its download has ended. */
+  readonly #downloads = new Map<string, Promise<boolean>>();
 
   constructor(build: Build, scope: string) {
     this.#build = build;
@@ -82,7 +84,14 @@ export class Copies {
   }
 
   /** Resolves to whether anything was missing. What has arrived before a failure is not fetched again. */
-  async makeWhole(languages: readonly string[]): Promise<boolean> {
+  makeWhole(languages: readonly string[]): Promise<boolean> {
+    const key = languages.join();
+    const download = this.#downloads.get(key) ?? this.#download(languages).finally(() => this.#downloads.delete(key));
+    this.#downloads.set(key, download);
+    return download;
+  }
+
+  async #download(languages: readonly string[]): Promise<boolean> {
     const { wholeIn } = await stateOf(this.#own);
     const all = ['en', ...languages];
     const cache = await caches.open(this.#own);
