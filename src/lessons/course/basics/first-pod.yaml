@@ -1,5 +1,5 @@
 lesson: 2
-revision: 5
+revision: 6
 title: From docker run to a Pod
 tagline: How do I run a container?
 description: You open a small web shop in a cluster, and find the kubectl commands for what you do with docker run, ps, logs, exec and rm.
