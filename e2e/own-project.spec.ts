@@ -10,7 +10,7 @@ async function runOffered(page: Page, ...starts: readonly string[]): Promise<voi
   for (const line of starts) await button(page, pattern`^${say('terminal.runLine', { line })}`).click();
 }
 
-test('your own app is built, deployed, changed, rolled out and undone', { tag: '@long' }, async ({ page }) => {
+test('your own app is built, deployed, changed, rolled out and undone', async ({ page }) => {
   test.slow();
   await page.goto('index.html?seed=1');
   await add(page, say('free-play.add.project'));

@@ -1,12 +1,15 @@
 /** The synchronous functions of fs, without `Sync` in their names. Source: Node's lib/fs.js. */
 import { dirname, join, resolve } from 'node:path';
-import { type NodeStat, PATH_MAX } from '../../../protocol.ts';
+import type { PATH_MAX as MODEL_PATH_MAX, NodeStat } from '../../../protocol.ts';
 import { errnoOf, meaningOf, wrongType } from '../core/errors.ts';
 import { system } from '../core/host.ts';
 import { print, stopIfEnded } from '../core/output.ts';
 import { URL } from '../web/url.ts';
 import { Buffer, bytesOf, isUtf8, readable, written } from './buffer.ts';
 import { fileURLToPath } from './url.ts';
+
+/** This code takes only types from the engine, and the type keeps the two numbers equal. */
+const PATH_MAX: typeof MODEL_PATH_MAX = 4096;
 
 export type Options =
   | string
