@@ -8,7 +8,7 @@ import { type DiskLocation, type FileSystem, fileSystem, type User } from '../..
 import { canHave, imageTree } from './image-content.ts';
 import { imageFor, imageNamed } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';
-import { processTable } from './process-table.ts';
+import { processTable, uidOf } from './process-table.ts';
 import { programsOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
 import { systemFile } from './system-files.ts';
@@ -18,10 +18,11 @@ const SHARED_MEMORY_BYTES = 64 * 1_048_576;
 /** Where a described image lets its user write. */
 const WRITABLE = /^\/(home|data|var\/lib)(\/|$)/;
 
-export function userOf({ config }: Container): User {
-  const { security } = config;
-  const { user, accounts, known, memberships, layers } = imageFor(config);
-  const { uid = Number(user) || accounts[user ?? ''] || 0, groups = [] } = security ?? {};
+export function userOf(container: Container): User {
+  const { security } = container.config;
+  const { accounts, known, memberships, layers } = imageFor(container.config);
+  const uid = uidOf(container);
+  const groups = security?.groups ?? [];
   return {
     uid,
     gid:

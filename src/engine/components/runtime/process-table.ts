@@ -1,5 +1,6 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import type { Process } from '../../os/shell/world.ts';
+import { imageFor } from './images.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
 
 /** A process as one container sees it, with the container that it is in and the id that it has there. */
@@ -12,6 +13,12 @@ export interface SeenProcess extends Process {
 const PIDS_A_CONTAINER = 1000;
 const ONE_CORE = 1000;
 const PAUSE: SeenProcess = { pid: 1, uid: 65_535, argv: ['/pause'], containerId: '', ownPid: 1 };
+
+/** `runAsUser` and `--user` come before the image's own user. */
+export function uidOf({ config }: Container): number {
+  const { user = '', accounts } = imageFor(config);
+  return config.security?.uid ?? (Number(user) || accounts[user] || 0);
+}
 
 /** The processes that a container sees: its own, and those of the pod or of the container that it debugs. */
 export function processTable(state: ContainerdState, container: Container): SeenProcess[] {
@@ -66,7 +73,7 @@ function processesIn(state: ContainerdState, container: Container, place: number
     return {
       pid: first + pid,
       argv,
-      uid: config.security?.uid ?? 0,
+      uid: uidOf(container),
       ...(owner === '' && pid !== 1 && { parent: first + 1 }),
       startedAt: startedAt + (running?.since ?? upSince) - upSince,
       cpuMillis: isBusy ? ONE_CORE : cpuMillis,
