@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../api/object.ts';
-import { addressOfHost, addressOfObject, browserAddresses } from './browser-addresses.ts';
+import { addressOfHost, addressOfObject, browserAddresses, openPorts } from './browser-addresses.ts';
 
 const object = (kind: string, name: string, rest: object): KubernetesObject => ({
   apiVersion: 'v1',
@@ -62,4 +62,10 @@ it('a forwarded port or a host port leads to its pod, and to the workload and th
   expect(addressOfObject(all, service('inner', { port: 80 }), undefined, forwards)).toBe('localhost:9000');
   expect(addressOfObject(all, object('Pod', 'other', {}), { app: 'inner' }, forwards)).toBeUndefined();
   expect(addressOfObject(all, deployment, { app: 'edge' }, forwards)).toBe('172.18.0.3:8081');
+});
+
+it('a forwarded port is not offered once its pod is gone', () => {
+  const withPod = { list: () => [object('Pod', 'here', {})] };
+  const forwards = { 8080: { pod: 'Pod/default/here', node: 'a' }, 8081: { pod: 'Pod/default/gone', node: 'a' } };
+  expect(openPorts(withPod, { ports: [8001, 8080, 8081], forwards })).toEqual([8001, 8080]);
 });

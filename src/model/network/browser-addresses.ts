@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../api/object.ts';
 import { matchesAll } from '../api/selectors.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
+import type { LaptopView } from '../protocol/terminal.ts';
 import { isGateway, isHttpRoute, parentKey } from './gateways.ts';
 
 export interface BrowserAddress {
@@ -23,6 +24,12 @@ export function browserAddresses(store: Store): BrowserAddress[] {
     ...(store.list('Service') as Service[]).flatMap((service) => ofService(store, service)),
     ...(store.list('Pod') as Pod[]).flatMap((pod) => ofPod(store, pod)),
   ];
+}
+
+/** `kubectl port-forward` outlives its pod until the next connection fails, but its port leads nowhere any more. */
+export function openPorts(store: Store, { ports, forwards }: Pick<LaptopView, 'ports' | 'forwards'>): number[] {
+  const pods = new Set(store.list('Pod').map(keyIn));
+  return ports.filter((port) => forwards?.[port] === undefined || pods.has(forwards[port].pod));
 }
 
 /**

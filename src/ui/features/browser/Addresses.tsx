@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { browserAddresses } from '../../../model/network/browser-addresses.ts';
+import { browserAddresses, openPorts } from '../../../model/network/browser-addresses.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { useSession } from '../../session/context.ts';
@@ -15,9 +15,12 @@ const LOOK_EVERY_MS = 500;
 export function Addresses({ failed }: { readonly failed?: string }): ReactNode {
   const session = useSession();
   const { ports = [], forwards } = useAnswer({ ask: 'laptop' }, useNow(LOOK_EVERY_MS)) ?? {};
+  const store = storeOf(session.mirror);
   const all = new Map([
-    ...ports.map((port) => [`localhost:${port}`, TEXT.forwarded(forwards?.[port]?.pod.replace(/.*\//, ''))] as const),
-    ...browserAddresses(storeOf(session.mirror)).map(
+    ...openPorts(store, { ports, ...(forwards && { forwards }) }).map(
+      (port) => [`localhost:${port}`, TEXT.forwarded(forwards?.[port]?.pod.replace(/.*\//, ''))] as const,
+    ),
+    ...browserAddresses(store).map(
       ({ address, way, through: [key = ''] }) => [address, `${way} ${splitKey(key).name}`] as const,
     ),
   ]);
