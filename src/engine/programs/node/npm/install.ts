@@ -1,6 +1,10 @@
-/** An install writes only each package's package.json. The code is Orrery's own copy, which `require` finds by that file. */
+/**
+ * An install writes each package's package.json, and files that only have the size of the rest. The code is Orrery's own
+ * copy, which `require` finds by the package.json.
+ */
 import { INSTALLED_MARK } from '../../../components/runtime/programs.ts';
 import { warn } from '../../../os/shell/assumptions.ts';
+import { bulk } from '../../../os/shell/bulk.ts';
 import { absolute } from '../../../os/shell/paths.ts';
 import { print } from '../../../os/shell/tools/io.ts';
 import type { Io, Outcome } from '../../../os/shell/world.ts';
@@ -8,6 +12,7 @@ import type { Invocation } from './invocation.ts';
 import { hasCodeOf, isWanted, versionFor } from './packages.ts';
 import { type Manifest, type Names, NpmError, namesIn, readJson, readProject, writeJson } from './project.ts';
 import { inTurn } from './scripts.ts';
+import { sharesOf } from './sizes.ts';
 
 const NAME = /^(?:@[\w.~-]+\/)?[\w~-][\w.~-]*$/;
 const LOCK = 'package-lock.json';
@@ -112,6 +117,7 @@ function putPackages(directory: string, wanted: Names, io: Io): Names {
     else if (!isWanted(range, version))
       warn(io, `version ${range} of ${name}`, `version ${version} is installed instead`);
   }
+  takeUpSpace(directory, versions, io);
   if (lacking.length > 0)
     warn(
       io,
@@ -119,6 +125,16 @@ function putPackages(directory: string, wanted: Names, io: Io): Names {
       'the install is assumed to succeed, but an app that loads this code stops',
     );
   return versions;
+}
+
+/** What an earlier install has brought is left alone, so that it does not count again in a later layer. */
+function takeUpSpace(directory: string, versions: Names, { world }: Io): void {
+  const folder = absolute(directory, 'node_modules/.contents');
+  for (const { name, kibibytes } of sharesOf(versions)) {
+    if (world.peekFile(`${folder}/${name}`) !== undefined) continue;
+    world.makeDirectory(folder);
+    world.writeFile(`${folder}/${name}`, bulk(kibibytes * 1024), false);
+  }
 }
 
 function withAdded(manifest: Manifest, named: Names, versions: Names, { flags }: Invocation): Manifest {

@@ -1,0 +1,77 @@
+/** How much room the packages that Orrery has take up with their dependencies. sizes.test.ts measures them. */
+import { PACKAGES } from '../guest/packages.ts';
+import type { Names } from './project.ts';
+
+/** Packages have dependencies in common, which npm installs once. A share is all that the same packages need. */
+type Share = readonly [kibibytes: number, neededBy: string];
+
+export const SHARES: readonly Share[] = [
+  [226, '@koa/router@15'],
+  [42, '@koa/router@15 axios@1 body-parser@2 debug@4 express@5 koa@2 koa-static@5'],
+  [31, '@koa/router@15 body-parser@1 body-parser@2 express@4 express@5 http-errors@2 koa@3 koa-bodyparser@4'],
+  [8, '@koa/router@15 koa@2 koa@3'],
+  [58, '@koa/router@15 express@5'],
+  [7, '@koa/router@15 axios@1 body-parser@2 debug@4 express@4 express@5 koa@2 koa-static@5'],
+  [
+    26,
+    '@koa/router@15 body-parser@1 body-parser@2 express@4 express@5 http-errors@2 koa@2 koa@3 koa-bodyparser@4 morgan@1',
+  ],
+  [
+    12,
+    '@koa/router@15 body-parser@1 body-parser@2 express@4 express@5 http-errors@2 koa@2 koa@3 koa-bodyparser@4 koa-static@5',
+  ],
+  [2691, 'axios@1'],
+  [238, 'axios@1 body-parser@1 body-parser@2 express@4 express@5 koa@2 koa-bodyparser@4 pug@3'],
+  [219, 'axios@1 body-parser@1 express@4 koa@2 koa@3 koa-bodyparser@4'],
+  [17, 'axios@1 koa@2 pug@3'],
+  [620, 'body-parser@1 express@4'],
+  [208, 'body-parser@1 body-parser@2 express@4 express@5 koa-bodyparser@4'],
+  [19, 'body-parser@1 express@4 koa@2 koa@3'],
+  [56, 'body-parser@1 debug@2 express@4 morgan@1'],
+  [347, 'body-parser@1 express@4 koa-bodyparser@4'],
+  [18, 'body-parser@1 body-parser@2 express@4 express@5 koa@2 koa@3 morgan@1'],
+  [29, 'body-parser@1 express@4 koa@2 koa-bodyparser@4'],
+  [17, 'body-parser@1 body-parser@2 express@4 express@5 koa@2 koa-bodyparser@4 pug@3'],
+  [397, 'body-parser@2 express@5'],
+  [295, 'body-parser@2 express@5 koa@3'],
+  [568, 'body-parser@2 express@5 koa-bodyparser@4'],
+  [13, 'cookie-parser@1'],
+  [23, 'cookie-parser@1 express@4 express@5'],
+  [4, 'cookie-parser@1 express@4'],
+  [19, 'cors@2'],
+  [5, 'cors@2 pug@3'],
+  [9, 'cors@2 express@4 express@5 koa@2 koa@3'],
+  [75, 'dotenv@16'],
+  [101, 'dotenv@17'],
+  [1201, 'ejs@3'],
+  [387, 'express@4'],
+  [54, 'express@4 koa@2 koa@3'],
+  [50, 'express@4 koa@2'],
+  [8, 'express@4 express@5 koa@3'],
+  [14, 'express@4 express@5 koa@2 koa@3'],
+  [73, 'express@4 express@5'],
+  [342, 'express@5'],
+  [154, 'koa@2'],
+  [60, 'koa@2 koa@3'],
+  [58, 'koa@2 koa@3 koa-static@5'],
+  [35, 'koa@2 pug@3'],
+  [89, 'koa@3'],
+  [42, 'koa-bodyparser@4'],
+  [107, 'koa-static@5'],
+  [75, 'morgan@1'],
+  [6781, 'pug@3'],
+  [131, 'uuid@11'],
+];
+
+/** Such as `express@4`. */
+export const majorOf = (name: string, version: string): string => `${name}@${Number.parseInt(version, 10)}`;
+
+/** The shares that these packages need, each under a name that a file can have. */
+export function sharesOf(versions: Names): { name: string; kibibytes: number }[] {
+  const installed = PACKAGES.filter(({ name, version }) => versions[name] === version).map(({ name, version }) =>
+    majorOf(name, version),
+  );
+  return SHARES.flatMap(([kibibytes, neededBy], index) =>
+    neededBy.split(' ').some((one) => installed.includes(one)) ? { name: String(index), kibibytes } : [],
+  );
+}
