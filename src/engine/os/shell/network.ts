@@ -87,6 +87,9 @@ export function asGoError(why: string): string {
 /** Carries the subject of the server's certificate to the client, which does not show it as a header. */
 export const CERTIFICATE_HEADER = ':certificate';
 
+/** With `NO_ANSWER`, it carries Orrery's note to the client if a limit of Orrery's has ended the server. */
+export const LIMIT_HEADER = ':limit';
+
 /** The header with which a server says that the model has made its answer up. */
 export const STAND_IN: Headers = { 'X-Orrery': 'stand-in' };
 

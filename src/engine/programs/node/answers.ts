@@ -5,10 +5,11 @@ import type { HttpAnswer } from '../../components/runtime/software/web-servers.t
 import type { Incoming } from '../../components/runtime/state.ts';
 import { sizeOf } from '../../os/shell/bulk.ts';
 import { formatDate } from '../../os/shell/date.ts';
-import { NO_ANSWER, RAW, STAND_IN } from '../../os/shell/network.ts';
-import { type App, appAt, feed, type Place, store, withLastAnswer } from './app.ts';
+import { LIMIT_HEADER, NO_ANSWER, RAW, STAND_IN } from '../../os/shell/network.ts';
+import { type App, appAt, feed, type Outcome, type Place, store, withLastAnswer } from './app.ts';
 import { type Allowance, affordableAt, isCostly, OF_CLIENT, OF_USERS, spent } from './budget.ts';
-import type { NodeRequest, NodeResponse } from './protocol.ts';
+import type { NodeRequest } from './protocol.ts';
+import { noteOfLimit } from './system.ts';
 
 const CLOSED: HttpAnswer = { status: NO_ANSWER, body: '' };
 const NEVER: HttpAnswer = { ...CLOSED, answerLater: () => {} };
@@ -44,7 +45,7 @@ export function answer({ state, row, program, request, upMs, at }: Exchange): Ht
   };
   if (own || app.memory === undefined) {
     store(place, app);
-    return { ...answerOf(own?.response, at), ...wakes };
+    return { ...answerOf(own ?? { limit: fed.limit }, at), ...wakes };
   }
   const held = { id, line, since: place.now };
   store(place, { ...app, held: [...app.held, held] });
@@ -81,7 +82,7 @@ function repeated(
     unknown: "running this app's code for so many requests",
     outcome: 'some of them get its last answer again, and do not reach it',
   });
-  return last ? { ...answerOf(last.response, place.wallNow), delayMs: last.delayMs } : NEVER;
+  return last ? { ...answerOf(last, place.wallNow), delayMs: last.delayMs } : NEVER;
 }
 
 function lowestFree({ held }: App): number {
@@ -106,7 +107,8 @@ function requestOf(
 const HTTP_DATE = '%a, %d %b %Y %T GMT';
 
 /** The date is added here, because an app that read the clock for each answer would never have a known one. */
-export function answerOf(response: NodeResponse | undefined, at: number): HttpAnswer {
+export function answerOf({ response, limit }: Outcome, at: number): HttpAnswer {
+  if (limit) return { ...CLOSED, headers: { [LIMIT_HEADER]: noteOfLimit(limit).trimEnd() } };
   if (response === undefined) return CLOSED;
   const { status, body } = response;
   const headers = Object.entries(response.headers);

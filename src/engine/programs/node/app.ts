@@ -67,7 +67,13 @@ export interface Held {
   readonly since: number;
   readonly waiter?: Waiter;
   /** The process has answered it, or without a response has closed its connection. */
-  readonly outcome?: { readonly response?: NodeResponse | undefined };
+  readonly outcome?: Outcome;
+}
+
+export interface Outcome {
+  readonly response?: NodeResponse | undefined;
+  /** The limit of Orrery's that has ended the process before it could answer. */
+  readonly limit?: string | undefined;
 }
 
 export interface LastAnswer {
@@ -110,6 +116,7 @@ export interface Fed {
   readonly answered: NodeOutput['answered'];
   /** Of the interpreter. An answer that is known already takes none. */
   readonly steps: number;
+  readonly limit?: string | undefined;
 }
 
 /** Runs the process until it waits again. The result is the same object if nothing has changed. */
@@ -155,7 +162,7 @@ export function feed(place: Place, app: App, input: NodeInput): Fed {
     if (app.isOfContainer) place.state.containers.set(place.id, { ...rowAt(place), limitMet: limit });
     next = written(place, next, [{ text: (next.partial && '\n') + noteOfLimit(limit), isError: true }]);
   }
-  return { app: exitCode === undefined ? next : ended(next, exitCode), answered, steps };
+  return { app: exitCode === undefined ? next : ended(next, exitCode, limit), answered, steps, limit };
 }
 
 /** Node.js has no longer timer. */
@@ -262,7 +269,7 @@ export function withLastAnswer(app: App, answer: LastAnswer): App {
 }
 
 /** The process is gone, and its connections are closed. */
-export const ended = (app: App, exitCode: number): App => ({
+export const ended = (app: App, exitCode: number, limit?: string): App => ({
   ...app,
   memory: undefined,
   nextTimerAt: undefined,
@@ -271,5 +278,5 @@ export const ended = (app: App, exitCode: number): App => ({
   partial: '',
   printed: app.partial ? [...app.printed, { text: app.partial, isError: false }] : app.printed,
   unsent: [],
-  held: app.held.map((one) => ({ outcome: {}, ...one })),
+  held: app.held.map((one) => ({ outcome: limit ? { limit } : {}, ...one })),
 });

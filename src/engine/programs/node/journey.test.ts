@@ -71,6 +71,39 @@ describe('an app of your own', () => {
     expect(run(cluster, 'docker stop hello; docker logs hello')).toContain('npm error signal SIGTERM');
   });
 
+  it("runs as its image's user, unless it is given another", () => {
+    const cluster = deployed.fork();
+    const users = `sh -c 'whoami; ps -o user,pid | grep " 1$"; node -p "process.getuid()"'`;
+    const overrides = JSON.stringify({ spec: { securityContext: { runAsUser: 65_534 } } });
+    run(cluster, `kubectl run other --image hello:1 --overrides '${overrides}'`);
+    run(cluster, 'docker run -d --name own hello:1; docker run -d --name root --user root hello:1; sleep 9');
+    expect(run(cluster, `docker exec own ${users}`)).toMatch(/^node\nnode +1\n1000$/);
+    expect(run(cluster, `docker exec root ${users}`)).toMatch(/^root\nroot +1\n0$/);
+    expect(run(cluster, `kubectl exec deployment/hello -- ${users}`)).toMatch(/^node\nnode +1\n1000$/);
+    expect(run(cluster, `kubectl exec other -- ${users}`)).toMatch(/^nobody\nnobody +1\n65534$/);
+  }, 30_000);
+
+  it('has the size of its packages, each of them once', () => {
+    const cluster = deployed.fork();
+    ship(cluster, '2', { Dockerfile: DOCKERFILE.replace('COPY . .', 'RUN npm install body-parser') });
+    const history = run(cluster, "docker history hello:2 --format '{{.Size}} {{.CreatedBy}}' --no-trunc");
+    expect(history).toMatch(/^2\.\d+MB RUN .*npm install --omit=dev/m);
+    expect(history).toMatch(/^\d+B RUN .*npm install body-parser/m);
+  }, 30_000);
+
+  it("has curl say so if Orrery's limit ends it during a request", { tags: 'long' }, () => {
+    const cluster = deployed.fork();
+    const server = `const fail = () => require('dgram').createSocket('udp4');
+      require('http').createServer((req) => (req.url === '/now' ? fail() : setTimeout(fail, 50))).listen(3000);`;
+    ship(cluster, '2', { 'server.js': server });
+    for (const path of ['now', 'later']) {
+      run(cluster, 'docker run -d -p 8080:3000 hello:2; sleep 1');
+      expect(run(cluster, `curl -sS localhost:8080/${path}; sleep 1`)).toMatch(
+        /^orrery: Orrery's Node.js does not have dgram.createSocket\. .*\ncurl: \(52\) Empty reply from server$/,
+      );
+    }
+  });
+
   it.each([
     [
       'listens on localhost',

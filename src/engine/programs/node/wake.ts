@@ -136,7 +136,7 @@ function sendCalls(place: Place, before: App, env: Env, effects: Effect[]): App 
 /** Tells the sender of a request what has become of it. */
 function passOn(state: ContainerdState, { waiter, outcome }: Held, env: Env): Effect[] {
   if (waiter === undefined) return [];
-  const { status, body, headers } = answerOf(outcome?.response, env.wallNow);
+  const { status, body, headers } = answerOf(outcome ?? {}, env.wallNow);
   if ('request' in waiter) {
     const late: LateAnswer = {
       type: 'lateAnswer',

@@ -11,6 +11,7 @@ import {
   type HttpQuestion,
   type HttpReply,
   isAddress,
+  LIMIT_HEADER,
   NO_ANSWER,
   NOT_HTTP_ANSWER,
   type Page,
@@ -92,8 +93,11 @@ function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<H
       warn(io, `what the proxy ${via.host} does`, 'it is assumed to pass the request on');
     }
     const reply = yield* fetchPieces(io, network, { for: 'http', url: { ...url, host: address }, request, ...how });
-    if ('status' in reply && reply.status === NO_ANSWER)
+    if ('status' in reply && reply.status === NO_ANSWER) {
+      const note = reply.headers?.[LIMIT_HEADER];
+      if (note && !io.world.assume) io.err(note);
       return { failure: 'empty', ...(reply.text && { why: reply.text }) };
+    }
     if ('failure' in reply) return reply;
     if (reply.headers?.['X-Orrery'] && io.world.assume && io.isCaptured && !io.isDiscarded)
       assumeOutput(io, `the answer of ${place}${path}`, 'a stand-in is used');
