@@ -148,3 +148,14 @@ test('a command that is typed as soon as the prompt appears is run', { tag: '@lo
   const { log } = await openShell(page);
   await expect(log).toContainText('configmap/early created');
 });
+
+test('a password is neither shown nor kept', { tag: '@long' }, async ({ page }) => {
+  const { line, log, run, screen } = await openShell(page);
+  await run('docker login -u ada', 'Password:');
+  await line.pressSequentially('sesame');
+  await expect(screen).not.toContainText('sesame');
+  await line.press('Enter');
+  await expect(log).toContainText('Login Succeeded');
+  await line.press('ArrowUp');
+  await expect(screen).toContainText(/Login Succeeded\s*\$ docker login -u ada/);
+});

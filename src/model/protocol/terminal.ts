@@ -12,6 +12,8 @@ export interface TerminalView {
   readonly text: string;
   /** What it waits for: a command, more of one, a line for the program that runs, an editor to be left, or nothing. */
   readonly waitsFor: 'command' | 'more' | 'line' | 'editor' | 'nothing';
+  /** The line that it waits for is a password. No program of the model checks one. */
+  readonly wantsPassword?: true;
   /** The file that an editor shows at it. */
   readonly editor?: { readonly path: string; readonly text: string };
   /** An address outside the model that a command waits for; the act `download` brings it. */

@@ -47,6 +47,7 @@ export function viewTerminal(laptop: Laptop | undefined, id: string, since: numb
   const opened = laptop.forDisplay?.opened;
   const more = {
     ...(opened?.terminal === id && { opened }),
+    ...(process?.ask?.ask === 'next' && process.ask.isHidden && { wantsPassword: true as const }),
     ...(editor && { editor }),
     ...(download && { download }),
     ...(host && { host }),

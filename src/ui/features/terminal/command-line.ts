@@ -7,6 +7,8 @@ import { TEXT } from './text.ts';
 
 const MOST_PASTED = 1_000_000;
 const MOST_OFFERS = 40;
+/** It is sent instead of a password, which would otherwise be saved and shared with the run. */
+const ANY_PASSWORD = '********';
 
 /**
  * Edits the line before it is sent. It is an ordinary input, so that screen readers, phones and input methods work as
@@ -19,6 +21,8 @@ export class CommandLine {
   private newLine = '';
   private note = '';
   private lastKey = '';
+  /** What is being typed is neither shown nor kept. */
+  private isPassword = false;
 
   private readonly keys: Readonly<Record<string, () => void>> = {
     Enter: () => this.enter(),
@@ -61,6 +65,12 @@ export class CommandLine {
       this.press(event);
       return false;
     });
+    const terminals = terminalsStore(session);
+    this.isPassword = terminals.getState().shown?.wantsPassword === true;
+    const stopAsking = terminals.subscribe(({ shown }, before) => {
+      if (shown?.wantsPassword !== before.shown?.wantsPassword) this.expectPassword(shown?.wantsPassword === true);
+    });
+    signal.addEventListener('abort', stopAsking);
     const unsent = unsentStore(session);
     this.set(unsent.getState().command);
     // A stored command comes back only when its cluster has been opened.
@@ -110,6 +120,13 @@ export class CommandLine {
     this.set(this.before.replace(/\S*\s*$/, ''), this.after);
   }
 
+  private expectPassword(isPassword: boolean): void {
+    // Half a password must not appear at the next prompt.
+    if (this.isPassword) this.input.value = '';
+    this.isPassword = isPassword;
+    this.show();
+  }
+
   private replaceWord(text: string, note?: string): void {
     this.set(this.before.slice(0, this.before.lastIndexOf(' ') + 1) + text, this.after, note);
   }
@@ -133,6 +150,10 @@ export class CommandLine {
   private show(): void {
     const { input, note } = this;
     const hasFocus = document.activeElement === input;
+    if (this.isPassword) {
+      this.screen.show({ text: '', caret: 0, hasFocus, hint: '', note: '' });
+      return;
+    }
     this.screen.show({ text: input.value, caret: this.before.length, hasFocus, hint: TEXT.hint, note });
     this.onEdit?.(this.before);
     const unsent = unsentStore(this.session);
@@ -152,8 +173,10 @@ export class CommandLine {
     action();
   }
 
-  private send(text: string): void {
-    remember(this.session, text.split('\n').slice(-101, -1));
+  private send(typed: string): void {
+    const text = this.isPassword ? typed.replace(/^.+(?=\n)/, ANY_PASSWORD) : typed;
+    if (!this.isPassword) remember(this.session, text.split('\n').slice(-101, -1));
+    this.isPassword = false;
     this.back = 0;
     type(this.session, text);
     this.set('');
