@@ -100,7 +100,7 @@ export const optionsOf = ({ cluster, images }: LabSettings): ClusterOptions => (
   }),
 });
 
-const AS_ASSUMED = { inherit: true };
+const AS_ASSUMED = { inherit: true, onNodes: true };
 
 /** Each is a path from the settings' folder on the site, and from the home directory on the laptop. */
 export const filesOf = ({ files = [] }: LabSettings): string[] =>

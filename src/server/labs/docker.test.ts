@@ -49,6 +49,28 @@ describe('Docker in a lab', () => {
     expect(code).toBe(0);
   });
 
+  it('lets a server run in the foreground without a port, and stops any other container that does not end', async () => {
+    const page =
+      sh('docker run --name web nginx') + sh('docker exec web curl -s localhost') + sh('docker run alpine sleep 9999');
+    const { text } = await check({ 'index.md': page });
+    expect(text.match(/^.*does not end, and was stopped/gm)).toEqual([expect.stringContaining('sleep 9999')]);
+    expect(text).toContain('2 of 3 commands');
+  });
+
+  it('has an image that exists on its nodes, under any tag if it names none', async () => {
+    const settings = 'lab: 1\nimages: { "atlas:1": exists, acme/maps: exists }\n';
+    const page = sh(
+      [
+        'docker exec kind-worker crictl images | grep atlas',
+        'kubectl run atlas --image=atlas:1',
+        'kubectl run maps --image=acme/maps:2',
+        'kubectl wait --for=condition=Ready pods --all',
+        "kubectl get events | grep -c 'already present' | grep -x 2",
+      ].join('\n'),
+    );
+    expect((await check({ 'lab.yaml': settings, 'index.md': page })).text).toContain('5 of 5 commands');
+  });
+
   it('copies nothing unlisted, and offers a list without private files', async () => {
     const page = sh('docker build -t atlas site\ndocker run -d --name kiosk -p 81:80 atlas\ndocker logs kiosk');
     const { code, text } = await check({ ...SITE, 'index.md': page });
@@ -65,7 +87,7 @@ describe('Docker in a lab', () => {
   });
 
   it('does not take a limit of the model for the failure that a page announces', async () => {
-    const { code, text } = await check({ 'index.md': `This fails with an error:\n\n${sh('docker commit web copy')}` });
+    const { code, text } = await check({ 'index.md': `This fails with an error:\n\n${sh('docker export web')}` });
     expect(text).toContain('skip: true');
     expect(code).toBe(1);
   });

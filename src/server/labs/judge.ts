@@ -219,7 +219,7 @@ function ofSuccess(scene: Scene): Verdict {
       manifests: reader.manifestsOf(text),
     });
   if (unchanged !== undefined) return { outcome, isCompared: false, problem: unchanged };
-  const isServing = (command.isEndless ?? isEndless(text)) && !onlyWatches(text);
+  const isServing = (command.isEndless ?? (outcome.isServer || isEndless(text))) && !onlyWatches(text);
   if (sample === undefined || isServing || /^(edits|opens)$/.test(outcome.ending))
     return { outcome, isCompared: false, excuse, problem: guessIn(scene) ?? ofCpuGuess(scene, 'none') };
   const alone = differenceIn(comparison(sample));

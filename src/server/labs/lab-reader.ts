@@ -18,6 +18,7 @@ import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { errorAt, withoutEscapes } from '../../runs/steps/typed-commands.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import { type Download, type Downloader, fetchAsBrowser, OFFLINE, SERVED_INSIDE } from './downloads.ts';
+import { foregroundServers } from './foreground-servers.ts';
 import { stoppedBy } from './interruptions.ts';
 import { filesReadBy } from './problems.ts';
 import { ServedHosts } from './served-hosts.ts';
@@ -53,6 +54,8 @@ export interface Outcome {
   readonly isRepeatable?: boolean;
   /** The host that it would have downloaded from, if the check were not offline. */
   readonly needsHost?: string;
+  /** It has started a container in the foreground, which listens on a port. */
+  readonly isServer?: true;
   /** All that a command which goes on has printed by now. */
   readonly outputNow?: () => string;
 }
@@ -68,6 +71,8 @@ export class LabReader {
   #terminal = '1';
   /** The terminal that the last step was typed in, as it was just before. */
   #typedAt: TerminalView | undefined;
+  /** The servers that `docker run` had in the foreground at that moment. */
+  #earlierServers: readonly string[] = [];
   /** The files that the set-up, a clone or an archive has brought, by their absolute paths. */
   readonly #authorsFiles = new Set<string>();
   #watch: Watch;
@@ -102,6 +107,7 @@ export class LabReader {
       pods: async () => this.podsNow().pods,
       act: (act) => {
         this.#typedAt = cluster.terminal(act.terminal, END);
+        this.#earlierServers = foregroundServers(cluster);
         this.#running = this.#running.filter(({ terminal }) => terminal !== act.terminal);
         perform(cluster, act);
       },
@@ -191,13 +197,16 @@ export class LabReader {
         perform(cluster, { act: 'type', terminal: id, text: choice ? 'y\n' : '\n' });
       cluster.advance(LOOK_MS);
     }
-    const output = outputIn(view().text, command.text, isOver());
+    const outputNow = (): string => outputIn(view().text, command.text, isOver());
+    const output = outputNow();
     const place = isInContainer
       ? `the shell of \`${cluster.commandHistory(id).at(-1)}\``
       : before.host && `the node ${before.host}`;
+    if (!isOver() && foregroundServers(cluster).some((one) => !this.#earlierServers.includes(one)))
+      return { ending: 'runs', isServer: true, output, place, outputNow };
     // A shell without a terminal has no prompt.
     if (!isOver() && (runsOn || (opensSession(command.text) && /sh$/.test(command.text) && view().waitsFor === 'line')))
-      return { ending: 'runs', output, place, outputNow: () => outputIn(view().text, command.text, isOver()) };
+      return { ending: 'runs', output, place, outputNow };
     if (!isOver()) {
       perform(cluster, { act: 'type', terminal: id, text: '\x03' });
       cluster.advance(READING_MS);

@@ -1,7 +1,8 @@
 import type { Container } from '../../../model/api/generated/types.ts';
+import { isImageNamed } from '../../../model/apps/named-images.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { extended } from '../../api/share.ts';
-import { givenImage } from '../../os/cri/image-description.ts';
+import { givenImage, imagesOnNodes } from '../../os/cri/image-description.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
@@ -26,7 +27,10 @@ import type { PodWorker } from './state.ts';
 export function ensureImage(k: Kubelet, worker: PodWorker, container: Container): void {
   const { name, image = '' } = container;
   update(k, worker, { task: { at: 'image', container: name, containerId: '', image: null } });
-  const description = container.imagePullPolicy === 'Never' && givenImage(k.state.config, image);
+  const { config } = k.state;
+  // A name without a tag stands for all tags, which a node cannot list before they are asked for.
+  const isOnNode = container.imagePullPolicy === 'Never' || isImageNamed(imagesOnNodes(config), image);
+  const description = isOnNode && givenImage(config, image);
   callRuntime<ImageStatusRequest>(
     k,
     { type: 'imageStatus', image: withTag(image), ...(description && { description }) },

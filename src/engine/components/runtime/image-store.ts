@@ -1,6 +1,8 @@
 import { lastResultOf, sharingEqual } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
+import { givenImage, imagesOnNodes } from '../../os/cri/image-description.ts';
 import type { RuntimeImage } from '../../os/cri/messages.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
 import { coreDNSImage, etcdImage, pauseImage } from '../../os/node/manifests.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
@@ -34,7 +36,14 @@ export const idOfDigest = (digest: string): string => `sha256:${digest.slice(8)}
 const newImages = defineTable<RuntimeImage>('containerd/images');
 
 /** The images of a new node. */
-export const preloadedImages = (version: string): Table<RuntimeImage> => nodeImage(version).copy();
+export function preloadedImages(config: MachineConfig): Table<RuntimeImage> {
+  const images = nodeImage(config.kubeletVersion).copy();
+  for (const name of imagesOnNodes(config)) {
+    const description = givenImage(config, name);
+    if (description) storeImage(images, name, description);
+  }
+  return images;
+}
 
 const nodeImage = lastResultOf<string, void, Table<RuntimeImage>>((version) => {
   const images = newImages();

@@ -204,7 +204,7 @@ export function imageFor({
         },
         true,
       );
-    const { image: name, inherit, assumeHealthy, ...row } = read;
+    const { image: name, inherit, assumeHealthy, onNodes: _, ...row } = read;
     const described = inherit ? inherited(own ?? imageNamed(name), row) : make(name, { ...USERS_IMAGE, ...row }, true);
     return assumeHealthy ? { ...described, isAssumedHealthy: true } : described;
   });

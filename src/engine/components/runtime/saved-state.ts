@@ -75,7 +75,7 @@ const SYSTEM_MEMORY_BYTES = 400 * 1_048_576;
 export function createContainerd(config: MachineConfig, disk: ContainerdDisk | undefined): ContainerdState {
   const boots = config.boots ?? 1;
   const rebooted = disk !== undefined && disk.boots !== boots;
-  const images = disk?.images ?? preloadedImages(config.kubeletVersion);
+  const images = disk?.images ?? preloadedImages(config);
   return {
     config,
     boots,

@@ -88,6 +88,10 @@ export function givenImage({ images }: GivenImages, image: string): false | stri
   return given && JSON.stringify({ ...given, image: tagged });
 }
 
+/** The names in the cluster's options whose images every node has from the start. */
+export const imagesOnNodes = ({ images = {} }: GivenImages): string[] =>
+  Object.entries(images).flatMap(([name, said]) => (said && 'onNodes' in said && said.onNodes ? name : []));
+
 /** Says what is wrong with a value, beginning with its path. */
 type Check = (value: unknown, path: string) => string | undefined;
 
@@ -140,6 +144,7 @@ const ROUTE: Record<keyof Route, Check> = {
 const DESCRIPTION: Record<keyof NamedDescription, Check> = {
   inherit: expecting('true or false', (value) => typeof value === 'boolean'),
   assumeHealthy: listOf(text),
+  onNodes: expecting('true or false', (value) => typeof value === 'boolean'),
   image: text,
   sizeMB: whole(1, 100_000),
   startMs: whole(0, DAY_MS),
@@ -170,6 +175,8 @@ export type NamedDescription = ImageDescription & {
   readonly inherit?: boolean;
   /** The containers of these names do not run their commands. They start, and their exec probes and hooks pass. */
   readonly assumeHealthy?: readonly string[];
+  /** Every node has the image from the start. This counts only in the cluster's options. */
+  readonly onNodes?: boolean;
 };
 
 const SOURCE_MAX = 32_768;
