@@ -15,6 +15,7 @@ import { isInteractive, isInteractiveShell, startInteractive } from '../../os/sh
 import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
 import { isQuestion } from '../../os/shell/network.ts';
 import { startShell } from '../../os/shell/state.ts';
+import { cutLine } from '../../os/shell/streams.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { failsForPodCIDR, retry, startOrWait, withoutToken } from './api-waits.ts';
 import { componentOf, stopComponent, withoutForeignComponent } from './component-processes.ts';
@@ -265,7 +266,8 @@ function runUntilWait(state: ContainerdState, row: Container, env: Env, answer?:
     signals,
   };
   const { state: next, wait, lines, effects } = runScript(context, '', shell, env, answer);
-  if (lines.length > 0) appendLog(state, id, env.wallNow, lines);
+  // An app can print megabytes in one line, also through a pipe.
+  if (lines.length > 0) appendLog(state, id, env.wallNow, state.containers.get(id)?.apps ? lines.map(cutLine) : lines);
   const after: Container = extended(state.containers.get(id) as Container, { shell: next, wait, waits: row.waits + 1 });
   if (wait.for === 'exit') effects.push(...finish(state, after, wait.code, env, wait.isOutOfMemory && 'OOMKilled'));
   else state.containers.set(id, after);

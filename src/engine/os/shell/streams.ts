@@ -9,7 +9,9 @@ import type { ShellWorld } from './world.ts';
 
 const CAPTURE_MAX = 1_000_000;
 /** containerd cuts lines of this length. */
-const LINE_MAX = 16_384;
+export const LINE_MAX = 16_384;
+/** The result is a copy, because a slice of a string keeps the whole of it alive. */
+export const cutLine = (line: string): string => JSON.parse(JSON.stringify(line.slice(0, LINE_MAX)));
 const STANDARD: Outs = { 1: 'log', 2: 'log' };
 export const NOWHERE = '/dev/null';
 /** For whoever keeps the two outputs apart: what follows ERROR_MARK in a line is standard error. */

@@ -1,4 +1,5 @@
 /** A Node.js process in a container, and what one input makes of it. */
+
 import { deepEqual } from '../../api/share.ts';
 import { filesOf } from '../../components/runtime/files.ts';
 import { NODE } from '../../components/runtime/image-programs.ts';
@@ -11,6 +12,7 @@ import { hash32 } from '../../kernel/random.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
+import { cutLine, LINE_MAX } from '../../os/shell/streams.ts';
 import type { Budgets } from './budget.ts';
 import { advance, isOfThisBuild, memoryBytesOf, type NodeMemory } from './machine/index.ts';
 import { FILES_FULL, LIMITS, TOO_MUCH } from './machine/limits.ts';
@@ -224,33 +226,13 @@ function hasPort(row: Container, port: number, { key: own, now }: Place): boolea
   );
 }
 
-/** containerd cuts lines of this length. */
-const LINE_MAX = 16_384;
-
-/** The result is a copy, because a slice of a string keeps the whole of it alive. */
-const cut = (line: string): string => JSON.parse(JSON.stringify(line.slice(0, LINE_MAX)));
-
-/** For output that reaches the log through the shell. */
-export function withShortLines(printed: NodeOutput['printed']): NodeOutput['printed'] {
-  let column = 0;
-  return printed.map(({ text, isError }) => {
-    const lines = text.split('\n').map((line, index) => {
-      if (index > 0) column = 0;
-      const kept = cut(line.slice(0, LINE_MAX - column));
-      column += kept.length;
-      return kept;
-    });
-    return { text: lines.join('\n'), isError };
-  });
-}
-
 /** Output goes straight to the log where it can, because waking the shell costs more than a request does. */
 export function written({ state, id, wallNow }: Place, app: App, printed: NodeOutput['printed']): App {
   if (printed.length === 0) return app;
   if (!app.isLogged) return { ...app, printed: [...app.printed, ...printed], hasNews: true };
   const lines = (app.partial + printed.map(({ text }) => text).join('')).split('\n');
   const partial = (lines.at(-1) as string).length > LINE_MAX ? '' : (lines.pop() as string);
-  if (lines.length > 0) appendLog(state, id, wallNow, lines.map(cut));
+  if (lines.length > 0) appendLog(state, id, wallNow, lines.map(cutLine));
   return partial === app.partial ? app : { ...app, partial };
 }
 

@@ -1,9 +1,12 @@
 // @module-tag slow
 
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { ContainerdState } from '../../components/runtime/state.ts';
 import { createCluster } from '../../index.ts';
 import { runApp, serverWith, stateOf } from '../../testing/node-apps.ts';
 import { typeLine } from '../../testing/typist.ts';
+import { appsOf, store } from './app.ts';
+import { OF_CLIENT, spent } from './budget.ts';
 import { readOutput } from './machine/output.ts';
 
 const FORGED = { printed: [], answered: [{ id: 0 }], calls: [], listening: [], handles: [], nextTimerAt: 0 };
@@ -29,6 +32,7 @@ const logOf = (name: string): string => cluster.logs('default', name);
 beforeAll(() => {
   for (const [name, code] of Object.entries(APPS))
     runApp(cluster, name, { 'app.js': `const fs = require('fs'); ${code}` });
+  runApp(cluster, 'piped', { 'app.js': APPS.lines as string }, { args: ['sh', '-c', 'node app.js | cat'] });
   const volumeMounts = [{ name: 'code', mountPath: '/app' }];
   for (const [name, command] of Object.entries(FILLED)) {
     const spec = {
@@ -52,9 +56,9 @@ describe('what an app can make the model do', () => {
     expect(logOf('source')).toContain('source files is larger than 2 MiB');
   });
 
-  it('cuts every line of the log', () => {
+  it.each(['lines', 'piped'])('cuts every line of the log: %s', (name) => {
     expect(
-      logOf('lines')
+      logOf(name)
         .match(/x+/g)
         ?.map(({ length }) => length),
     ).toEqual([16_384, 16_384]);
@@ -75,14 +79,27 @@ describe('what an app can make the model do', () => {
     expect(copy.logs('default', 'counter')).toContain('get its last answer again');
   }, 60_000);
 
-  it('rations costly probes', { tags: ['long'], timeout: 300_000 }, () => {
+  it('rations costly probes', { tags: ['long'], timeout: 120_000 }, () => {
     const copy = createCluster({ seed: 1, workers: 1 });
-    const handler = 'for (let i = 0; i < 25; i++) Buffer.byteLength(long); res.end(String(Date.now()))';
-    const code = serverWith(handler, "const long = 'a'.repeat(2e6);");
-    runApp(copy, 'probed', { 'app.js': code }, { readinessProbe: { httpGet: { port: 3000 }, periodSeconds: 1 } });
-    copy.advance(90_000);
-    expect(copy.logs('default', 'probed')).toContain('get its last answer again');
-    expect(stateOf(copy, 'probed')).toBe('Ready');
+    const readinessProbe = { httpGet: { port: 3000 }, periodSeconds: 10 };
+    for (const [name, turns] of Object.entries({ cheap: 1, costly: 3e6 })) {
+      const code = serverWith(`for (let i = 0; i < ${turns}; i++); res.end(String(Date.now()))`);
+      runApp(copy, name, { 'app.js': code }, { name, readinessProbe });
+    }
+    typeLine(copy, 'kubectl wait --for condition=Ready pods --all --timeout 2m');
+    const state = copy.kernel.state<ContainerdState>('containerd@kind-worker') as ContainerdState;
+    const charged = [...state.containers.values()].flatMap((row) =>
+      Object.entries(appsOf(row)).flatMap(([key, app]) => ('probes' in app.budgets ? { row, key, app } : [])),
+    );
+    expect(charged.map(({ row }) => row.config.name)).toEqual(['costly']);
+    // Using up the ration with real probes would take a billion steps.
+    for (const { row, key, app } of charged) {
+      const budgets = spent(app.budgets, 'probes', OF_CLIENT, 2e9, copy.now);
+      store({ state, id: row.id, key, now: copy.now, wallNow: 0 }, { ...app, budgets });
+    }
+    copy.advance(40_000);
+    expect(copy.logs('default', 'costly')).toContain('get its last answer again');
+    expect(stateOf(copy, 'costly')).toBe('Ready');
   });
 
   it('limits the sum of the timers in a build', () => {

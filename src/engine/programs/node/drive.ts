@@ -6,7 +6,7 @@ import type { Container, Running } from '../../components/runtime/state.ts';
 import type { ScriptContext } from '../../components/runtime/world.ts';
 import type { Env } from '../../kernel/types.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
-import { type App, appAt, appsOf, ended, feed, type Place, store, withShortLines, written } from './app.ts';
+import { type App, appAt, appsOf, ended, feed, type Place, store, written } from './app.ts';
 import type { NodeOutput, NodeStart } from './protocol.ts';
 
 /** To start a process, or to report on one, after giving it a signal such as `TERM`. */
@@ -77,7 +77,7 @@ function started(
     ...(major && { version: `v${imageNamed(`node:${major}`).env.NODE_VERSION}` }),
   };
   const fed = feed(place, app, input).app;
-  return isLogged && app.isOfContainer ? { ...fed, isLogged, printed: withShortLines(fed.printed) } : fed;
+  return isLogged && app.isOfContainer ? { ...fed, isLogged } : fed;
 }
 
 /** Without a handler, these do not end a Node.js process. */

@@ -5,6 +5,7 @@ import { part } from '../../../kernel/parts.ts';
 import { mix } from '../../../kernel/random.ts';
 import { isQuestion, type Question } from '../../../os/shell/network.ts';
 import { type ShellState, startShell } from '../../../os/shell/state.ts';
+import { cutLine } from '../../../os/shell/streams.ts';
 import type { Answer, Assumption } from '../../../os/shell/world.ts';
 import type { BuildContainer } from './container.ts';
 import { withBuildTools } from './tools.ts';
@@ -53,7 +54,7 @@ export function runCommand(
       lines,
     } = runShell(shell, withBuildTools(worldOf(context, clock, assumptions), container), answer);
     shell = next;
-    log = [...log, ...lines.map((line) => [ms, line] as const)].slice(-LOG_LINES_MAX);
+    log = [...log, ...lines.map((line) => [ms, cutLine(line)] as const)].slice(-LOG_LINES_MAX);
     answer = undefined;
     if (wait.for === 'exit') return { code: wait.code, ms, log, assumptions };
     if (wait.for === 'time') ms = Math.max(ms, wait.until);
