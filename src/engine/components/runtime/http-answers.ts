@@ -3,6 +3,7 @@ import { parseJson } from '../../api/json.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Route } from '../../os/cri/image-description.ts';
 import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
+import { sizeOf } from '../../os/shell/bulk.ts';
 import {
   CONNECT_ONLY,
   type HttpQuestion,
@@ -20,7 +21,7 @@ import { imageFor } from './images.ts';
 import { appendLog, dated, logRequest, noteAssumption } from './logs.ts';
 import { serving } from './processes.ts';
 import { COMMAND } from './software/database-command.ts';
-import { errorPage, type HttpAnswer, serveFiles, withHeaders } from './software/web-servers.ts';
+import { errorPage, type HttpAnswer, nginxName, serveFiles, signed, withHeaders } from './software/web-servers.ts';
 import type { Container, ContainerdState, Incoming } from './state.ts';
 import { filled, placeholdersFor, placeholdersOf } from './templates.ts';
 
@@ -180,11 +181,14 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
   };
   const read = (name: string): string | undefined =>
     files.readFile(name) ?? (files.mayHave(name) ? MADE_BY_ANOTHER : undefined);
-  const own = serveFiles(program, { path, host, port, headers, values, read, list: files.list });
+  const asked = { method: method ?? 'GET', path, host, port, headers, values, read, list: files.list };
+  const own = serveFiles(program, asked);
   if ('passTo' in own && !upstream) return forwarded(own.passTo, request, own.addressOf);
-  const answer = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
+  const { sites } = program;
+  const plain = 'passTo' in own ? passedOn(upstream as HttpReply) : own;
+  const answer = sites ? signed(plain, () => fill(nginxName(sites, asked))) : plain;
   if (method === undefined) return answer;
-  const line = `${remote} - - [{date}] "${method} ${request.path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : answer.body.length}`;
+  const line = `${remote} - - [{date}] "${method} ${request.path} HTTP/1.1" ${answer.status} ${method === 'HEAD' ? 0 : sizeOf(answer.body)}`;
   const text = program.sites ? `${line} "-" "${agentOf(request)}" "-"` : line;
   // In the image that file is a link to standard output; a volume over its directory makes it a file for a sidecar.
   const isInVolume =
@@ -193,7 +197,7 @@ function fromFiles({ state, row, program, request, at, upstream }: Exchange): Ht
   else logRequest(state, row.id, at, text, isProbe(request));
   if (request.isFromKubelet) return { status: answer.status, body: answer.body, headers: answer.headers };
   const isApache = imageFor(row.config).docRoot.includes('apache');
-  const server = program.sites ? 'nginx/{version}' : isApache ? 'Apache/{version} (Unix)' : '';
+  const server = sites ? nginxName(sites, asked) : isApache ? 'Apache/{version} (Unix)' : '';
   return withHeaders(answer, fill(server), at, answer.file === undefined ? undefined : files.stat(answer.file).at);
 }
 

@@ -73,6 +73,12 @@ const DIRECTORIES = 'bin dev/shm etc home lib lib64 proc root sys tmp usr/bin us
 const FROM_KUBELET = ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'];
 const IN_SHELL = /^(break|continue|disown|hash|let|read|shopt|ulimit|umask)$/;
 const MORE_DIRECTORIES = 'media mnt opt run sbin srv usr/local/bin usr/share var/lib var/log var/tmp';
+const APK_FILES = {
+  ...directories('etc/apk/keys var/cache/apk'),
+  '/etc/apk/arch': 'x86_64\n',
+  '/etc/apk/repositories': '',
+  '/etc/apk/world': '',
+};
 
 /** What is known of an image's files. */
 export const imageTree = onceForEach((image: Image): Tree => {
@@ -89,6 +95,7 @@ export const imageTree = onceForEach((image: Image): Tree => {
     ),
     ...Object.fromEntries([...programs.map((name) => `/bin/${name}`), ...FROM_KUBELET].map((path) => [path, ''])),
     ...accountFiles(image.accounts),
+    ...(system === 'alpine' && APK_FILES),
     ...(image.system &&
       system !== 'busybox' && {
         '/etc/os-release': osRelease(image.name === 'ubuntu' ? image.name : system, image.release),

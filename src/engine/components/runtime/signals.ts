@@ -15,9 +15,11 @@ const STOP_MS = 60;
 const ENDING = /^(TERM|INT|QUIT)$/;
 
 /** A process of a running container gets a signal. The first of a namespace ignores all that it has no handler for. */
-export function deliver(state: ContainerdState, sent: Signal, now: number): Effect[] {
-  const { containerId: id, pid, signal } = sent;
+export function deliver(state: ContainerdState, given: Signal, now: number): Effect[] {
+  const { containerId: id, pid } = given;
   const row = state.containers.get(id);
+  const sent = row && endsApache(row, given) ? { ...given, signal: 'TERM' } : given;
+  const { signal } = sent;
   if (row?.state !== 'RUNNING' || signal === 'EXIT') return [];
   const isFirst = row.config.seesProcessesOf === undefined;
   if (pid === 1 && signal === 'KILL') return isFirst ? [] : [timer(`kill/${id}`, 0, { periodic: false })];
@@ -51,6 +53,13 @@ export function deliver(state: ContainerdState, sent: Signal, now: number): Effe
   state.containers.set(id, { ...row, shell: next });
   // A script that waits for the network goes on when it is answered.
   return row.wait && isQuestion(row.wait) ? [] : [timer(`run/${id}`, 0, { periodic: false })];
+}
+
+/** Apache takes SIGWINCH for a graceful stop. Source: the STOPSIGNAL in docker-library/httpd 2.4/Dockerfile */
+function endsApache({ program, processes }: Container, { pid, signal }: Signal): boolean {
+  if (signal !== 'WINCH') return false;
+  const { http, docRoot } = processes?.find((one) => one.pid === pid)?.running?.program ?? program;
+  return http !== undefined && docRoot.includes('apache');
 }
 
 const atFirstProcess = (shell: ShellState, signal: string, onTerm: number | undefined): ShellState =>

@@ -75,7 +75,9 @@ function readFile(path: string, text: string, include: (pattern: string) => Dire
 }
 
 const SETTINGS =
-  /^(root|alias|index|return|try_files|autoindex|stub_status|resolver|set|auth_basic|allow|deny|absolute_redirect|\w+_pass)$/;
+  /^(root|alias|index|return|try_files|autoindex|stub_status|resolver|set|auth_basic|allow|deny|absolute_redirect|server_tokens|error_page|dav_methods|\w+_pass)$/;
+const INHERITED =
+  /^(root|index|autoindex|return|resolver|set|auth_basic|absolute_redirect|server_tokens|error_page|dav_methods)$/;
 const named = (block: readonly Directive[], ...names: string[]): Directive[] =>
   block.filter(({ name }) => names.includes(name));
 
@@ -114,10 +116,7 @@ function withUpstream(location: Location, section: readonly Directive[]): Locati
 }
 
 function locationsOf(match: readonly string[], block: readonly Directive[], outer: readonly Directive[]): Location[] {
-  const all = [
-    ...named(outer, 'root', 'index', 'autoindex', 'return', 'resolver', 'set', 'auth_basic', 'absolute_redirect'),
-    ...block.filter(({ name }) => SETTINGS.test(name)),
-  ];
+  const all = [...outer.filter(({ name }) => INHERITED.test(name)), ...block.filter(({ name }) => SETTINGS.test(name))];
   const settings = Object.fromEntries(
     all.map(({ name, args }) => [name === 'set' ? (args[0] ?? '') : name.replace(/^(?!proxy)\w+_pass$/, 'pass'), args]),
   );

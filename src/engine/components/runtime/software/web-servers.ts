@@ -47,6 +47,7 @@ export interface HttpAnswer {
 
 /** A request as a web server sees it, with the files that it may serve. */
 export interface FileRequest {
+  readonly method: string;
   readonly path: string;
   readonly host: string;
   readonly port: number;
@@ -57,10 +58,24 @@ export interface FileRequest {
   list(path: string): readonly string[] | undefined;
 }
 
-export const errorPage = (status: number, why?: string): HttpAnswer => ({
-  status,
-  body: `<html>\n<head><title>${why ? `${status} ${why}` : statusLine(status)}</title></head>\n<body>\n<center><h1>${statusLine(status)}</h1></center>\n${why ? `<center>${why}</center>\n` : ''}</body>\n</html>\n`,
-});
+export function errorPage(status: number, why?: string): HttpAnswer {
+  const heading = status === 405 ? '405 Not Allowed' : statusLine(status);
+  return {
+    status,
+    body: `<html>\n<head><title>${why ? `${status} ${why}` : heading}</title></head>\n<body>\n<center><h1>${heading}</h1></center>\n${why ? `<center>${why}</center>\n` : ''}</body>\n</html>\n`,
+  };
+}
+
+/** What nginx calls itself in its answer to this request. */
+export const nginxName = (sites: readonly Site[], request: FileRequest): string =>
+  locationOf(sites, request)?.settings.server_tokens?.[0] === 'off' ? 'nginx' : 'nginx/{version}';
+
+/** nginx puts its name below an error page of its own, whose lines end in CRLF. Any other answer stays as it is. */
+export function signed(answer: HttpAnswer, name: () => string): HttpAnswer {
+  if (answer.status < 300 || answer.body !== errorPage(answer.status).body) return answer;
+  const body = answer.body.replace('</body>', `<hr><center>${name()}</center>\n</body>`);
+  return { ...answer, body: body.replaceAll('\n', '\r\n') };
+}
 
 /** What a server of files answers: nginx by its configuration, the others from their directory. */
 export function serveFiles(
@@ -118,6 +133,10 @@ export function serveFiles(
       body: `The simulated nginx does not pass requests on to ${settings.pass[0]}.\n`,
       headers: STAND_IN,
     };
+  // Files can only be read, unless the configuration says more. A POST is refused only once its file is found.
+  const method = settings.dav_methods || settings.error_page?.includes('405') ? 'GET' : request.method;
+  const isRead = method === 'GET' || method === 'HEAD';
+  if (!isRead && method !== 'POST' && !tries) return errorPage(405);
   const prefix = alias ? (locationOf(sites, request)?.match.at(-1) ?? '') : '';
   const isDirectory =
     !tries &&
@@ -129,7 +148,8 @@ export function serveFiles(
       ? errorPage(Number(path.slice(1)) || 404)
       : fileAt((alias ?? root)[0] + path.slice(prefix.length), index, autoindex?.[0] === 'on' ? 200 : 403, request),
   );
-  return answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
+  const found = answers.find(({ status }) => status === 200) ?? answers.at(-1) ?? errorPage(404);
+  return found.file === undefined || isRead ? found : errorPage(405);
 }
 
 /** Source: nginx/nginx conf/mime.types */

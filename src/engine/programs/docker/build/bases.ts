@@ -40,7 +40,7 @@ const MORE_CONFIG: Readonly<Record<string, Partial<ImageConfig>>> = {
   'distroless/python': { entrypoint: ['/usr/bin/python3'] },
   'distroless/java': { entrypoint: ['/usr/bin/java', '-jar'] },
   golang: { workingDir: '/go', env: { GOPATH: '/go', PATH: `/go/bin:/usr/local/go/bin:${DEFAULT_PATH}` } },
-  httpd: { workingDir: '/usr/local/apache2' },
+  httpd: { workingDir: '/usr/local/apache2', stopSignal: 'SIGWINCH' },
   nginx: { stopSignal: 'SIGQUIT' },
   redis: { workingDir: '/data' },
 };
