@@ -88,6 +88,8 @@ export interface MergedLayers {
   /** What its layers add, change and remove, by path. */
   readonly rows: ReadonlyMap<string, FileRow>;
   readonly hasLinks: boolean;
+  /** Whether a program that the build did not know, such as a compiler, may have made a file that `tree` lacks. */
+  mayBeBuilt(path: string): boolean;
   /** The group and the home directory of its user. */
   readonly gid: number | undefined;
   readonly home: string;

@@ -116,8 +116,22 @@ export function hasProgram(files: FileSystem, launch: Launch, name: string): boo
   const mayBeInstalled = !image.base || /bin\/|^[^/]*$/.test(name);
   if (canHave(image, name) || (mayBeInstalled && files.readFile(INSTALLED_MARK) !== undefined)) return true;
   const path = absolute(cwd, name);
+  if (isBuiltProgram(launch, name)) return true;
   if (!/^\S*\/\S+$/.test(name)) return image.base !== undefined && fileOf(launch, name) !== undefined;
   return files.readFile(path) !== undefined || (files.mayHave(path) && !/^(\/usr)?\/s?bin\//.test(path));
+}
+
+/** Whether a missing file may be the work of a program that the image's build could not run, such as a compiler. */
+export const isBuiltUnseen = ({ image, isMounted }: Launch, path: string): boolean =>
+  image.layers?.mayBeBuilt(path) === true && !isMounted(path);
+
+/** Among the system's programs only those count that the image's own command names, or else every typo would run. */
+function isBuiltProgram(launch: Launch, name: string): boolean {
+  const { entrypoint, cmd, layers } = launch.image;
+  if (layers === undefined || name === '') return false;
+  const path = absolute(name.includes('/') ? launch.cwd : '/usr/local/bin', name);
+  const isNamed = (): boolean => [...entrypoint, ...cmd].some((word) => word.split(/\s+/).includes(name));
+  return isBuiltUnseen(launch, path) && (!/^(\/usr(\/local)?)?\/s?bin\//.test(path) || isNamed());
 }
 
 /** The program's file, if the model knows what is in it. */

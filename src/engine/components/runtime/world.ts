@@ -22,6 +22,7 @@ import {
   environmentOf,
   hasProgram,
   INSTALLED_MARK,
+  isBuiltUnseen,
   launchOf,
   softwareOf,
   TASK_MS,
@@ -66,6 +67,8 @@ export interface ContainerWorld extends EtcdToolWorld {
   runOnNode(script: never): unknown;
   /** Starts or continues a Node.js process (programs/node/drive.ts). Absent where no runtime would run it. */
   driveNode?: (order: never) => unknown;
+  /** Whether an unknown program may have made this missing file while the image was built. */
+  isBuiltUnseen(path: string): boolean;
   /** Signals the container's nginx. */
   signalServer(signal: string): void;
 }
@@ -117,6 +120,7 @@ export function worldOf(
     },
     can: (capability) => userOf(container).uid === 0 && hasCapability(container.config.security, capability),
     has: (name) => hasProgram(files, launch, name),
+    isBuiltUnseen: (path) => isBuiltUnseen(launch, path),
     programFile: (command, searchPath) => programFileIn(state, container, files, command, searchPath),
     pidOffset: () => pidOffsetOf(state, container),
     unlistedProcesses: () => unlistedProcessesOf(state, container),

@@ -38,7 +38,13 @@ export interface Layer {
   /** What it adds, changes and removes, by absolute path. */
   readonly files: Readonly<Record<string, FileRow>>;
   readonly sizeBytes: number;
+  /** A program that the model does not know, such as a compiler, may have put more files at or below these paths. */
+  readonly unknownBelow?: readonly string[];
 }
+
+/** Whether a path may have a file that the layers do not list, because an unknown program has made it. */
+export const mayBeBuilt = (layers: readonly Layer[], path: string): boolean =>
+  layers.some(({ unknownBelow }) => unknownBelow?.some((top) => top === '/' || `${path}/`.startsWith(`${top}/`)));
 
 /** What `docker build` has made, or the full name of an image of the catalogue. */
 export type ImageContent = BuiltImage | string;

@@ -20,6 +20,8 @@ const BINARY_MARK = '\x7fELF';
 export const isBinary = (text: string | undefined): boolean => text?.startsWith(BINARY_MARK) === true;
 /** The content that a copy of an installed program gets. With a dash before the name, a build has made the program. */
 export const binaryText = (name: string): string => `${BINARY_MARK} ${name}\n`;
+/** What a build copies in the place of a file whose content it cannot know. */
+export const UNKNOWN_FILE = binaryText('-unknown');
 
 const isExecutable = ({ mode = 0o755 }: FileRow): boolean => (mode & 0o111) !== 0;
 

@@ -1,5 +1,6 @@
 /** A program that nobody has described may have put an app into a container. Its start is then assumed, not refused. */
 import { type ContainerWorld, runSoftware } from '../../components/runtime/world.ts';
+import { UNKNOWN_FILE } from '../../os/shell/program-files.ts';
 import type { Io, Run } from '../../os/shell/world.ts';
 
 /** Ends a package manager whose package.json may be there. */
@@ -18,5 +19,9 @@ export function hasUnknownScript(args: readonly string[], io: Io): boolean {
   const at = args.findIndex((word, index) => !word.startsWith('-') && !TAKES_VALUE.test(args[index - 1] ?? ''));
   if (at < 0 || args.slice(0, at).some((word) => RUNS_TEXT.test(word))) return false;
   const paths = ['', '.js', '/package.json', '/index.js'].map((ending) => io.path(args[at] + ending));
-  return paths.some((path) => isUnknownFile(io, path)) && paths.every((path) => io.world.peekFile(path) === undefined);
+  const texts = paths.flatMap((path) => io.world.peekFile(path) ?? []);
+  // A build copies a stand-in for the bundle or the directory that an unknown program would have made.
+  if (texts.length > 0) return texts.every((text) => text === UNKNOWN_FILE);
+  const { isBuiltUnseen } = io.world as Partial<ContainerWorld>;
+  return paths.some((path) => isUnknownFile(io, path) || isBuiltUnseen?.(path));
 }

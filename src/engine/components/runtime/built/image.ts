@@ -1,6 +1,6 @@
 /** What an image with layers does: the programs of its base, with the files and the configuration that were put on top. */
 import { onceForEach } from '../../../../model/once-for-each.ts';
-import type { BuiltImage, ImageContent, Layer } from '../../../os/cri/built-image.ts';
+import { type BuiltImage, type ImageContent, type Layer, mayBeBuilt } from '../../../os/cri/built-image.ts';
 import { directories, type FileRow, type Tree, treeOf } from '../../../os/shell/disk.ts';
 import { above } from '../../../os/shell/file-system.ts';
 import { DEFAULT_PATH } from '../../../os/shell/state.ts';
@@ -78,6 +78,7 @@ export const imageOfBuilt = onceForEach((built: BuiltImage): Image => {
       tree,
       rows,
       hasLinks: [...rows.values()].some(({ link }) => link !== undefined),
+      mayBeBuilt: (path) => !rows.has(path) && mayBeBuilt(built.layers, path),
       gid: gid === undefined ? undefined : Number(gid),
       home: account?.[5] ?? '/',
     },

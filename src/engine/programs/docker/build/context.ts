@@ -4,7 +4,10 @@ import { absolute } from '../../../os/shell/paths.ts';
 import { matchesPattern } from '../../../os/shell/regex.ts';
 
 /** Where COPY takes its files from. Paths begin at its own root. */
-export type Source = Pick<FileSystem, 'readFile' | 'list' | 'stat' | 'readLink' | 'mayHave'>;
+export type Source = Pick<FileSystem, 'readFile' | 'list' | 'stat' | 'readLink' | 'mayHave'> & {
+  /** Whether an unknown program may have made this file, or files in this directory. */
+  mayBeBuilt(path: string): boolean;
+};
 
 export interface Rule {
   /** The pattern's parts between its slashes. */
@@ -84,6 +87,7 @@ export function contextOf(files: FileSystem, directory: string | undefined, rule
     // Whoever owns a file on the laptop, root owns it in the image.
     stat: (path) => ({ ...files.stat(onLaptop(inside(path))), uid: 0, gid: 0 }),
     mayHave: () => false,
+    mayBeBuilt: () => false,
   };
 }
 

@@ -52,7 +52,12 @@ export function copyStep(stage: StageState, instruction: Instruction): FileStep 
     make: () => {
       const container = openContainer(image, session.now());
       place(container, items, placing, session.now());
-      return { files: container.changes(), mayLackFiles: items.some(isStandIn) };
+      const from = flagOf(instruction, 'from');
+      // A stand-in may be a directory, and a real directory may lack what an unknown program would have put there.
+      const isIncomplete = (item: Item): boolean =>
+        isStandIn(item) || (item.rows[0]?.[1].text === undefined && session.sourceOf(from).mayBeBuilt(item.path));
+      const unknownBelow = from && items.some(isIncomplete) ? [absolute('/', destination)] : [];
+      return { files: container.changes(), mayLackFiles: items.some(isStandIn), unknownBelow };
     },
   };
 }
@@ -70,8 +75,11 @@ export function itemsOf(
   // A pattern for what an unknown program has made, such as `target/*.jar`, matches nothing here.
   if (paths.length === 0 && source.mayHave(wanted)) paths.push(wanted);
   return paths.map((path) => {
-    if (exists(source, path)) return itemAt(source, path, excluded);
-    if (!source.mayHave(path)) throw new BuildError(`failed to compute cache key: ${notFound(path, key)}`);
+    // A base that may have any program shows an empty file for each, also for one that its compiler has installed.
+    const isCompiled = path.includes('bin/') && source.readFile(path) === '' && source.mayBeBuilt(path);
+    if (exists(source, path) && !isCompiled) return itemAt(source, path, excluded);
+    if (!isCompiled && !source.mayHave(path))
+      throw new BuildError(`failed to compute cache key: ${notFound(path, key)}`);
     session.assumptions.push({ unknown: `the file ${path}`, outcome: 'a stand-in is copied in its place' });
     return standIn(path.replaceAll('*', 'unknown'));
   });

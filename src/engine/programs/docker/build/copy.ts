@@ -5,7 +5,7 @@ import type { FileRow } from '../../../os/shell/disk.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { above, type FileSystem } from '../../../os/shell/file-system.ts';
 import { absolute } from '../../../os/shell/paths.ts';
-import { binaryText } from '../../../os/shell/program-files.ts';
+import { UNKNOWN_FILE } from '../../../os/shell/program-files.ts';
 import { matchesPattern } from '../../../os/shell/regex.ts';
 import { unpacked } from '../../../os/shell/tools/archives.ts';
 import { baseName } from '../../../os/shell/tools/io.ts';
@@ -72,9 +72,8 @@ export const fileItem = (path: string, text: string, mode = 0o644): Item => ({
 });
 
 /** Takes the place of a file whose content the model cannot know. It runs as an unknown program does. */
-export const standIn = (path: string): Item => fileItem(path, STAND_IN, 0o755);
-const STAND_IN = binaryText('-unknown');
-export const isStandIn = ({ rows }: Item): boolean => rows[0]?.[1].text === STAND_IN;
+export const standIn = (path: string): Item => fileItem(path, UNKNOWN_FILE, 0o755);
+export const isStandIn = ({ rows }: Item): boolean => rows[0]?.[1].text === UNKNOWN_FILE;
 
 /** What is in an archive, or else the item itself. */
 export function extracted(item: Item): Item {
@@ -102,7 +101,7 @@ export function place({ files, put }: BuildContainer, items: readonly Item[], pl
     for (const [below, row] of rows) {
       const to = absolute('/', top + below);
       const isDirectory = row.text === undefined && row.link === undefined;
-      if (isDirectory && (files.readFile(to) ?? STAND_IN) !== STAND_IN)
+      if (isDirectory && (files.readFile(to) ?? UNKNOWN_FILE) !== UNKNOWN_FILE)
         throw new BuildError(`cannot copy to non-directory: ${to}`);
       if (!isDirectory && files.readLink(to) === undefined && files.list(to))
         throw new BuildError(`cannot replace to directory ${to} with file`);
@@ -120,7 +119,7 @@ export function place({ files, put }: BuildContainer, items: readonly Item[], pl
 export function makeDirectories(files: FileSystem, path: string, owner: Owner): void {
   if (files.list(path)) return;
   // It turns out to have stood for a directory.
-  if (files.readFile(path) === STAND_IN) files.remove(path);
+  if (files.readFile(path) === UNKNOWN_FILE) files.remove(path);
   if (files.readFile(path) !== undefined) throw new BuildError(`mkdir ${path}: not a directory`);
   makeDirectories(files, above(path), owner);
   files.makeDirectory(path);

@@ -1,5 +1,6 @@
 /** RUN. Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert.go (dispatchRun) and convert_runmount.go */
 import { absolute } from '../../../os/shell/paths.ts';
+import type { Assumption } from '../../../os/shell/world.ts';
 import { ownerOf, userNamed } from './accounts.ts';
 import { BuildError, inQuotes } from './build-error.ts';
 import { commandOf } from './configure.ts';
@@ -66,7 +67,8 @@ export function runStep(stage: StageState, instruction: Instruction): FileStep {
       if (code !== 0) throw failed(`exit code: ${code}`, isDoubtful ? MAY_BE_OURS : undefined);
       const isMounted = (path: string): boolean => mounts.some(({ target }) => `${path}/`.startsWith(`${target}/`));
       const files = Object.entries(container.changes()).filter(([path]) => !isMounted(path));
-      return { files: Object.fromEntries(files), mayLackFiles };
+      const unknownBelow = first.assumptions.some(isOfUnknownProgram) ? ['/'] : [];
+      return { files: Object.fromEntries(files), mayLackFiles, unknownBelow };
     },
   };
 }
@@ -74,6 +76,10 @@ export function runStep(stage: StageState, instruction: Instruction): FileStep {
 /** Other package managers than pip write only to the system's directories, or have their files in the model. */
 const mayHaveMadeFiles = (argv: readonly string[], assumptions: Ran['assumptions']): boolean =>
   assumptions.some(({ unknown }) => /\bpip3?\b/.test(argv.join(' ')) || !/package|compiling Go/.test(unknown));
+
+/** Downloads and installed packages are accounted for when a container starts, so they hide no forgotten COPY. */
+const isOfUnknownProgram = ({ unknown }: Assumption): boolean =>
+  !/^(downloading |compiling Go$|the code of |version )/.test(unknown);
 
 /** A heredoc that stands alone is the script. Others are left to the shell. */
 function commandLineOf(instruction: Instruction, shell: readonly string[]): { argv: string[]; script: Mount[] } {

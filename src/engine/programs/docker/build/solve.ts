@@ -1,4 +1,5 @@
 /** Builds the stages that the target needs. Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert.go */
+import { mayBeBuilt } from '../../../os/cri/built-image.ts';
 import { sizeOf } from '../../../os/shell/bulk.ts';
 import { absolute } from '../../../os/shell/paths.ts';
 import { wordsOf } from '../../../os/shell/tools/io.ts';
@@ -180,6 +181,7 @@ class Solver {
         ...files,
         list: (path) => files.list(path)?.filter((name) => !MOUNTED.test(absolute(path, name))),
         mayHave: (path) => mayLackFiles || mayBeInBase(path) || (typeof origin === 'string' && files.mayHave(path)),
+        mayBeBuilt: (path) => mayBeBuilt(image.layers, path),
       };
     }
     const { context } = this.inputs;

@@ -47,5 +47,9 @@ export interface FileStep {
   /** All that decides what it does, beside the files so far. */
   readonly inputs: unknown;
   readonly createdBy: string;
-  make(step: Step): { readonly files: Layer['files']; readonly mayLackFiles?: boolean };
+  make(step: Step): {
+    readonly files: Layer['files'];
+    readonly mayLackFiles?: boolean;
+    readonly unknownBelow?: Layer['unknownBelow'];
+  };
 }

@@ -104,10 +104,10 @@ export class StageBuilder implements StageState {
       step.isCached = done !== undefined;
       if (done === undefined) {
         step.ms = STEP_MS;
-        const { files, mayLackFiles } = make(step);
+        const { files, mayLackFiles, unknownBelow = [] } = make(step);
         done = {
           key: this.key,
-          layer: newLayer(createdBy, now() + step.ms, files),
+          layer: { ...newLayer(createdBy, now() + step.ms, files), ...(unknownBelow.length > 0 && { unknownBelow }) },
           ...(mayLackFiles && { mayLackFiles }),
         };
       }
