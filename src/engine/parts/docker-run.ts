@@ -1,5 +1,6 @@
 import type { Parts } from '../kernel/parts.ts';
 import { definition } from '../programs/docker/daemon/step.ts';
+import { stats } from '../programs/docker/run/activity.ts';
 import { askDaemon, askPublishedPort } from '../programs/docker/run/client.ts';
 import { COMMANDS } from '../programs/docker/run/commands.ts';
 import { runOwnCommand } from '../programs/docker/run/index.ts';
@@ -15,4 +16,5 @@ export default {
   commands: COMMANDS,
   describeVolume,
   runOwnCommand,
+  stats,
 } satisfies Parts['docker-run'];

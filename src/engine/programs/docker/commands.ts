@@ -46,6 +46,9 @@ const CONTAINER_COMMANDS: Usage['commands'] = {
   attach: { operands: 1 },
   wait: { operands: MANY },
   rename: { operands: 2 },
+  commit: { options: 'c|change=', implied: 'p|pause no-pause', ignored: 'a|author= m|message=', operands: 2 },
+  top: { endsAtOperand: true },
+  stats: { options: 'a|all no-stream no-trunc format=', operands: MANY },
 };
 
 export const DOCKER: Usage = {
@@ -68,7 +71,7 @@ export const DOCKER: Usage = {
 };
 
 /** The commands that index.ts hands to other parts. */
-const ELSEWHERE = 'build, run, create, volume, images, image, pull, push, tag, rmi, history, login, logout';
+const ELSEWHERE = 'build, run, create, volume, images, image, pull, push, tag, rmi, history, save, load, login, logout';
 
 function checkCommand(wanted = ''): void {
   const commands = Object.keys(DOCKER.commands ?? {}).map((names) => names.split('|'));
@@ -79,7 +82,7 @@ function checkCommand(wanted = ''): void {
 }
 
 function leastOperands(command: string): number {
-  if (/^(ps|ls|network ls|version|info)$/.test(command)) return 0;
+  if (/^(ps|ls|network ls|version|info|stats)$/.test(command)) return 0;
   return /^(exec|cp|rename|network \w*connect)$/.test(command) ? 2 : 1;
 }
 
@@ -111,6 +114,10 @@ export function* runCommand(argv: readonly string[], io: Io<TerminalWorld>): Run
     case 'network connect':
     case 'network disconnect':
       return yield* changeMembership(io, line, host);
+    case 'stats':
+      return yield* part('docker-run').stats(io, line, host);
+    case 'commit':
+    case 'top':
     case 'exec':
     case 'rename':
       return yield* onContainer(io, command, line, host, first);
@@ -206,6 +213,7 @@ function port(io: Io, one: AnyContainer, wanted: string): number {
 declare module '../../kernel/parts.ts' {
   interface Parts {
     'docker-run': Pick<typeof import('./run/client.ts'), 'askDaemon' | 'askPublishedPort'> &
+      Pick<typeof import('./run/activity.ts'), 'stats'> &
       Pick<typeof import('./run/index.ts'), 'runOwnCommand'> &
       Pick<typeof import('./run/volumes.ts'), 'describeVolume'> & {
         readonly commands: typeof import('./run/commands.ts').COMMANDS;

@@ -17,7 +17,10 @@ const SUBCOMMANDS: readonly (readonly [verbs: RegExp, run: Subcommand])[] = [
   // Building images.
   [/^(build|buildx|builder)$/, (argv, io) => part('docker-build').dockerBuild(argv, io)],
   // Naming and moving images.
-  [/^(tag|push|pull|images?|rmi|history|log(in|out))$/, (argv, io) => part('image-commands').dockerImages(argv, io)],
+  [
+    /^(tag|push|pull|images?|rmi|history|save|load|log(in|out))$/,
+    (argv, io) => part('image-commands').dockerImages(argv, io),
+  ],
 ];
 
 /**
@@ -26,8 +29,8 @@ const SUBCOMMANDS: readonly (readonly [verbs: RegExp, run: Subcommand])[] = [
  */
 const WITHOUT_IMAGES: readonly (readonly [verbs: RegExp, advice: string])[] = [
   [
-    /^(commit|save|load|import|export)$/,
-    'this model has no archives or copies of images. Use `docker build`, and then `docker push` or `kind load docker-image`.',
+    /^(import|export)$/,
+    "this model has no archives of a container's files. Use `docker cp`, or `docker commit` and `docker save`.",
   ],
   [
     /^compose$/,

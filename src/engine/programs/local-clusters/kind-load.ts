@@ -2,8 +2,9 @@
 import { asBuilt, sizeOfImage } from '../../components/runtime/built/image.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import type { NamedImage } from '../../os/cri/built-image.ts';
-import type { Options } from '../../os/shell/tools/options.ts';
+import type { CommandLine } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
+import { imagesInArchive } from '../docker/images/archives.ts';
 import { findImage, fullName, localImages } from '../docker/local-images.ts';
 import type { Run } from '../laptop/program.ts';
 import { fail } from '../node-tools/tool.ts';
@@ -21,12 +22,17 @@ export function* loadImages(io: Io, add: readonly NamedImage[], on: readonly str
   yield* nodeImages(io, { on, add });
 }
 
-/** `exists` says whether there is a cluster of that name. */
-export function* loadDockerImages(io: Io, { operands, values }: Options, cluster: string, exists: boolean): Run {
-  if (operands.length === 0) return fail(io, 'ERROR: a list of image names is required');
+/** `kind load docker-image` and `image-archive`. `exists` says whether there is a cluster of that name. */
+export function* loadDockerImages(io: Io, line: CommandLine, cluster: string, exists: boolean): Run {
+  const { operands, values } = line;
+  const isArchive = line.command.endsWith('archive');
+  if (operands.length === 0)
+    return fail(io, `ERROR: ${isArchive ? 'name of image archive' : 'a list of image names'} is required`);
   const local = yield* localImages();
+  const archived: NamedImage[] = [];
+  for (const path of isArchive ? operands : []) archived.push(...(yield* imagesInArchive(io, path)));
   const wanted = new Map<string, NamedImage>();
-  for (const name of operands) {
+  for (const name of isArchive ? [] : operands) {
     const image = findImage(local, name);
     if (image === undefined) return fail(io, `ERROR: image: "${name}" not present locally`);
     wanted.set(name, { ...image, names: image.names.filter((one) => one === fullName(name)) });
@@ -37,7 +43,7 @@ export function* loadDockerImages(io: Io, { operands, values }: Options, cluster
   const unknown = chosen.find((name) => !all.some((node) => node.name === name));
   if (unknown !== undefined) return fail(io, `ERROR: unknown node: "${unknown}"`);
   const nodes = chosen.length > 0 ? chosen.flatMap((name) => all.filter((node) => node.name === name)) : all;
-  const lacking = new Set<string>();
+  const lacking = new Set(isArchive ? nodes.map(({ name }) => name) : []);
   for (const [name, image] of wanted) {
     const { id, names } = image;
     const untagged: string[] = [];
@@ -57,7 +63,7 @@ export function* loadDockerImages(io: Io, { operands, values }: Options, cluster
     else if (lacking.size === 0) io.err(`Image: "${name}" with ID "${id}" found to be already present on all nodes.`);
   }
   if (lacking.size === 0) return 0;
-  yield* loadImages(io, [...wanted.values()], [...lacking]);
+  yield* loadImages(io, [...wanted.values(), ...archived], [...lacking]);
   const down = nodes.find(({ images }) => images === undefined);
   if (down === undefined) return 0;
   const command = `docker exec --privileged ${down.name} containerd config dump`;

@@ -31,7 +31,10 @@ const USAGE = `Usage:
   kind get clusters|nodes|kubeconfig [--name NAME]
   kind export kubeconfig [--name NAME]
   kind load docker-image IMAGE... [--name NAME] [--nodes NODE,...]
+  kind load image-archive FILE... [--name NAME] [--nodes NODE,...]
   kind delete cluster [--name NAME]`;
+
+const LOAD: Usage = { options: 'n|name= nodes=', operands: MANY };
 
 export const KIND: Usage = {
   options: 'h|help version',
@@ -44,7 +47,7 @@ export const KIND: Usage = {
       commands: { clusters: {}, nodes: { options: 'n|name= A|all-clusters' }, kubeconfig: { options: 'n|name=' } },
     },
     export: { commands: { kubeconfig: { options: 'n|name= kubeconfig=' } } },
-    load: { commands: { 'docker-image': { options: 'n|name= nodes=', operands: MANY } } },
+    load: { commands: { 'docker-image': LOAD, 'image-archive': LOAD } },
     delete: {
       commands: {
         cluster: { options: 'n|name= kubeconfig=' },
@@ -79,6 +82,7 @@ export function* kind(argv: readonly string[], io: Io): Run {
       yield* writeKubeconfig(io, meant, options.value('kubeconfig'));
       return fail(io, `Set kubectl context to "${contextOf(meant)}"`, 0);
     case 'load docker-image':
+    case 'load image-archive':
       return yield* part('image-commands').loadDockerImages(io, options, name, meant !== null);
     case 'delete cluster':
       io.err(`Deleting cluster "${name}" ...`);

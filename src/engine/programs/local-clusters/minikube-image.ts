@@ -7,6 +7,7 @@ import { NotModelled } from '../../os/shell/assumptions.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { CommandLine } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
+import { imagesInArchive } from '../docker/images/archives.ts';
 import { tag } from '../docker/images/change.ts';
 import { humanSize } from '../docker/images/names.ts';
 import { isRefusal, pullImage, pushImages, remoteImage } from '../docker/images/transfer.ts';
@@ -66,8 +67,10 @@ function* load(io: Io, { operands, has }: CommandLine, nodes: readonly string[])
   const local = has('remote', 'pull') ? [] : yield* localImages();
   const found: NamedImage[] = [];
   for (const wanted of operands) {
-    if (wanted === '-' || io.world.readFile(io.path(wanted)) !== undefined)
-      throw new NotModelled('an image in an archive');
+    if (wanted === '-' || io.world.readFile(io.path(wanted)) !== undefined) {
+      found.push(...(yield* imagesInArchive(io, wanted)));
+      continue;
+    }
     const parsed = parseImageReference(wanted);
     if (!parsed.ok) return failed(io, 'GUEST_IMAGE_LOAD', `Failed to load image: ${parsed.error}`);
     const { reference, name } = parsed;

@@ -165,7 +165,7 @@ describe('a program that is missing', () => {
     ['kubeseal -o yaml', 127, 'kubectl create secret generic'],
     ['sudo systemctl status kubelet', 127, 'ssh NODE'],
     ['kubectl krew install ns', 1, 'no plugins'],
-    ['docker save web', 1, 'kind load docker-image'],
+    ['docker export web', 1, 'docker cp'],
     ['podman build .', 127, 'with docker'],
     ['openssl s_client -connect web:443', 1, 'curl -vk'],
   ])('%s fails, and says what to do instead', (line, status, advice) =>

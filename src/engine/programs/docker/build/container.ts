@@ -138,15 +138,19 @@ function containerOf(
   };
 }
 
+/** What a container has written over its image. */
+export const writtenBy = (state: ContainerdState, id: string): Layer['files'] =>
+  Object.fromEntries(rowsBelow(state, layerOf(id), new Map()));
+
 type Rows = Map<string, FileRow>;
 
 /** A directory comes before what is in it. */
-function rowsBelow(state: ContainerdState, directory: string, rows: Rows): Rows {
+function rowsBelow(state: ContainerdState, root: string, rows: Rows, directory = root): Rows {
   for (const key of [...state.files.keysBy('directory', directory)].sort()) {
-    const path = key.slice(ROOT_KEY.length);
+    const path = key.slice(root.length);
     if (MOUNTED.test(path)) continue;
     rows.set(path, state.files.get(key) as FileRow);
-    rowsBelow(state, key, rows);
+    rowsBelow(state, root, rows, key);
   }
   return rows;
 }

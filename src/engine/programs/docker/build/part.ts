@@ -2,6 +2,7 @@ import type { BuiltImage } from '../../../os/cri/built-image.ts';
 import type { Io } from '../../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../../laptop/program.ts';
 import type { FindImage } from './bases.ts';
+import type { Commit } from './commit.ts';
 
 export interface BuildRequest {
   /** A directory as it was typed, or `-` for a Dockerfile on standard input and no files. */
@@ -28,6 +29,7 @@ declare module '../../../kernel/parts.ts' {
       dockerBuild(argv: readonly string[], io: Io<TerminalWorld>): Run;
       /** Builds and reports, and stores nothing but cached layers. Undefined if it has failed, and has said why. */
       buildImage(io: Io<TerminalWorld>, request: BuildRequest): Run<BuiltImage | undefined>;
+      commitImage(commit: Commit): BuiltImage;
     };
   }
 }

@@ -1,9 +1,14 @@
-/** The calls that reach into a container: its log, commands beside its process, and its files. */
+/** The calls that reach into a container: its log, its processes, commands beside those, and its files. */
+
+import { bytes } from '../../../../model/api/quantity.ts';
 import { sendData } from '../../../api/client/kubelet-api.ts';
 import { timeOf } from '../../../api/time.ts';
 import { filesOf, userOf } from '../../../components/runtime/files.ts';
 import { dropLog, readLog } from '../../../components/runtime/logs.ts';
+import { processTable } from '../../../components/runtime/process-table.ts';
+import { chargedBytes, cpuOf } from '../../../components/runtime/processes.ts';
 import type { Container } from '../../../components/runtime/state.ts';
+import { part } from '../../../kernel/parts.ts';
 import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { putFile } from '../../../os/shell/disk.ts';
 import { Failure } from '../../../os/shell/failure.ts';
@@ -96,6 +101,28 @@ export const exec: Handler<'exec'> = (daemon, asked, requestId) => {
 };
 
 const EXEC_FAILED = 'OCI runtime exec failed: exec failed: ';
+
+export const activity: Handler<'activity'> = (daemon, { id }) => {
+  const { runtime } = daemon.state;
+  const row = rowOf(daemon, id);
+  if (row.state !== 'RUNNING') return { processes: [], cpuMillis: 0, memoryBytes: 0, memoryLimitBytes: 0 };
+  const { cpuLimitMillis, memoryLimitBytes } = row.config.linux;
+  return {
+    processes: processTable(runtime, row),
+    cpuMillis: Math.min(cpuOf(row), cpuLimitMillis || Infinity),
+    memoryBytes: chargedBytes(row),
+    memoryLimitBytes: memoryLimitBytes || bytes(runtime.config.memory),
+  };
+};
+
+export const commit: Handler<'commit'> = (daemon, { id, changes }) =>
+  part('docker-build').commitImage({
+    state: daemon.state.runtime,
+    row: rowOf(daemon, id),
+    container: containerOf(daemon, id),
+    changes,
+    now: daemon.env.wallNow,
+  });
 
 export const copy: Handler<'copy'> = (daemon, { id, ...asked }) => {
   const row = rowOf(daemon, id);

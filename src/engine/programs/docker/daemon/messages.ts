@@ -1,9 +1,10 @@
 /** What the `docker` command asks of its daemon. Each request is answered with a `machineResponse`. */
 import type { StreamInput } from '../../../api/client/kubelet-api.ts';
 import type { BaseBody } from '../../../kernel/types.ts';
-import type { NamedImage } from '../../../os/cri/built-image.ts';
+import type { BuiltImage, NamedImage } from '../../../os/cri/built-image.ts';
 import type { Connect } from '../../../os/network/messages.ts';
 import type { HttpReply, HttpRequest } from '../../../os/shell/network.ts';
+import type { Process } from '../../../os/shell/world.ts';
 import type { Dict } from '../../go-template/values.ts';
 import type { Copied, CopyRequest } from '../../node-tools/copied-files.ts';
 import type { ContainerSpec } from '../container-spec.ts';
@@ -36,6 +37,14 @@ export interface ExecOptions {
   readonly size: StreamInput['size'];
 }
 
+export interface Activity {
+  readonly processes: readonly Process[];
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+  /** Without a limit of its own, a container has the laptop's memory. */
+  readonly memoryLimitBytes: number;
+}
+
 export interface DockerCalls {
   /** The result has the container's id. */
   readonly create: {
@@ -64,6 +73,12 @@ export interface DockerCalls {
   readonly exec: { readonly asked: OfContainer & ExecOptions; readonly result: Ending };
   readonly copy: { readonly asked: OfContainer & CopyRequest; readonly result: { readonly files: Copied | string } };
   readonly inspect: { readonly asked: OfContainer; readonly result: Dict };
+  readonly activity: { readonly asked: OfContainer; readonly result: Activity };
+  /** `changes` are instructions of a Dockerfile. */
+  readonly commit: {
+    readonly asked: OfContainer & { readonly changes: readonly string[] };
+    readonly result: BuiltImage;
+  };
   /** Without a name, the volume gets a random one. */
   readonly createVolume: { readonly asked: { readonly name: string }; readonly result: { readonly name: string } };
   readonly removeVolume: { readonly asked: { readonly name: string }; readonly result: { readonly bytes: number } };

@@ -6,7 +6,7 @@ import type { KubectlState } from '../../api-client/state.ts';
 import type { Laptop } from '../../laptop/state.ts';
 import { carry, toPublishedPort } from './bridge.ts';
 import { create, rename } from './create.ts';
-import { copy, exec, logs } from './inside.ts';
+import { activity, commit, copy, exec, logs } from './inside.ts';
 import { inspect } from './inspect.ts';
 import { exited, kill, RESTART_TIMER, remove, restartByPolicy, start, stop, wait } from './lifecycle.ts';
 import type { DockerCalls, DockerRequest, Refusal } from './messages.ts';
@@ -16,6 +16,8 @@ import { CLIENT, createDockerd, type Daemon, type DockerdState, type Handler, re
 import { createVolume, removeVolume } from './volumes.ts';
 
 const HANDLERS: { readonly [Verb in keyof DockerCalls]: Handler<Verb> } = {
+  activity,
+  commit,
   copy,
   create,
   createNetwork,

@@ -5,6 +5,7 @@ import type { Io } from '../../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../../laptop/program.ts';
 import { fail } from '../../node-tools/tool.ts';
 import { DaemonError } from '../containers.ts';
+import { load, save } from './archives.ts';
 import { prune, removeImages, tag } from './change.ts';
 import { history, inspectImages } from './inspect.ts';
 import { listImages } from './list.ts';
@@ -18,6 +19,8 @@ const SHARED: Usage['commands'] = {
   tag: { operands: 2 },
   push: TRANSFER,
   pull: TRANSFER,
+  save: { options: 'o|output=', ignored: 'platform=', operands: MANY },
+  load: { options: 'i|input=', implied: 'q|quiet', ignored: 'platform=' },
   history: { options: 'q|quiet format= no-trunc', operands: 1 },
 };
 
@@ -47,6 +50,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   push: [push, '1 argument'],
   pull: [pull, '1 argument'],
   history: [history, '1 argument'],
+  save: [save, 'at least 1 argument'],
+  load: [load],
   images: [listImages],
   ls: [listImages],
   rmi: [removeImages, 'at least 1 argument'],

@@ -1,6 +1,7 @@
 /** The commands that name one of the laptop's containers. Source: docker/cli cli/command/container at v29 */
 import { durationMs } from '../../../api/go-duration.ts';
 import { timeOf } from '../../../api/time.ts';
+import { parseImageReference } from '../../../components/runtime/image-reference.ts';
 import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { print } from '../../../os/shell/tools/io.ts';
@@ -11,6 +12,8 @@ import { fail } from '../../node-tools/tool.ts';
 import { DaemonError } from '../containers.ts';
 import { codeOf } from '../daemon/lifecycle.ts';
 import type { LaptopContainer } from '../laptop-containers.ts';
+import { keepImage } from '../local-images.ts';
+import { top } from './activity.ts';
 import { askDaemon, attach, converse, NO_TERMINAL, openCall } from './client.ts';
 import { readInteger, readSignal, readVariables } from './options.ts';
 
@@ -70,7 +73,15 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     yield* converse(io, stream);
     return 0;
   },
+  *commit(io, { id }, { operands: [, wanted], values }) {
+    const name = wanted === undefined ? undefined : parseImageReference(wanted);
+    if (name?.ok === false) return fail(io, name.error);
+    const image = yield* askDaemon('commit', { id, changes: values('change') });
+    yield* keepImage({ id: image.id, names: name ? [name.name] : [], content: image });
+    return print(io, [image.id]);
+  },
   exec,
+  top,
 };
 
 function* stop(id: string, { value }: Options, by: 'stop' | 'restart'): Run<void> {
