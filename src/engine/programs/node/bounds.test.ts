@@ -79,7 +79,7 @@ describe('what an app can make the model do', () => {
     expect(copy.logs('default', 'counter')).toContain('get its last answer again');
   }, 60_000);
 
-  it('rations costly probes', { tags: ['long'], timeout: 120_000 }, () => {
+  it('rations costly probes', { tags: 'long', timeout: 120_000 }, () => {
     const copy = createCluster({ seed: 1, workers: 1 });
     const readinessProbe = { httpGet: { port: 3000 }, periodSeconds: 10 };
     for (const [name, turns] of Object.entries({ cheap: 1, costly: 3e6 })) {
