@@ -82,7 +82,7 @@ test('a broken version is named at rest and repaired, and the map keeps its room
   await expect(selectionMenu(page)).toBeVisible();
   await expect(button(selectionMenu(page), say('inspector/offers.undo'))).toBeHidden();
   await page.keyboard.press('Escape');
-  await button(lowerBar(page), say('health.repair')).click();
+  await button(lowerBar(page), say('health.rollBack')).click();
   await finish(page);
   await ready(page, 'shop', 3).click();
   await expect(button(selectionMenu(page), say('free-play.changes.broken'))).toBeVisible();

@@ -281,7 +281,7 @@ test('an answer has its chain, and a finding its repair, and the saved lab keeps
   await expect(terminalOf(page)).toContainText('successfully rolled out', { timeout: 60_000 });
 
   await press(runButton(page, 'kubectl set image'));
-  await inPanel(page, 'health.repair').click({ timeout: 60_000 });
+  await inPanel(page, 'health.rollBack').click({ timeout: 60_000 });
   await expect(panelOf(page).getByText(like('lab.repaired'))).toBeVisible();
   await expect(panelOf(page).getByRole('button', { name: /^Pod web-/ })).toHaveCount(1, { timeout: 60_000 });
   await page.reload();

@@ -1,6 +1,7 @@
 /** Gives each picture of a recording its time on the screen. */
 import { type Film, type FilmFrame, type FilmRequest, LONGEST_TRAVEL_MS } from '../scene/figure/film.ts';
 import type { Box } from '../scene/kit/scene.ts';
+import { readingMs } from '../words/reading-time.ts';
 import type { Shot } from './recorder.ts';
 
 /** A step is shown at least this long, unless there are so many that the film would drag. */
@@ -20,8 +21,6 @@ const OWN_SENTENCE_MS = 2_400;
 
 /** A sentence that would be gone sooner is left out, unless the film waits for it. */
 const GLANCE_MS = 1_200;
-
-const readingMs = (caption: string): number => (caption === '' ? 0 : 700 + 45 * caption.length);
 
 /** A sentence in which only a number has changed need not be read again. */
 const gist = (shot: Shot | undefined): string | undefined => shot?.caption.replace(/\d+/g, '');
@@ -109,7 +108,7 @@ function makeTimeToRead(shots: readonly Shot[], lengths: number[], beginsWithSti
     if (isWritten(first)) read.add(first?.caption);
     const most = isWritten(first) ? Infinity : Math.min(OWN_SENTENCE_MS, LONGEST_MS / sentences.length);
     const needsGlance = span[0] === 0 && (beginsWithStill || !isWritten(first));
-    const wanted = Math.min(needsGlance ? GLANCE_MS : most, readingMs(first?.caption ?? ''));
+    const wanted = Math.min(needsGlance ? GLANCE_MS : most, first?.caption ? readingMs(first.caption, 'normal') : 0);
     const missing = wanted - shownMs;
     // A sentence is read while it is sure to be true, unless that would stop the requests.
     if (hasRequests || !isWritten(first)) stretch(lengths, span, (ms) => Math.max(ms, wanted));

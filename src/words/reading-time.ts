@@ -1,6 +1,4 @@
-/** How long a sentence stands, in real ms. It depends on the reader's language, which the worker does not have. */
-import type { BeatFact, Counted } from './beat-facts.ts';
-import { beatText } from './first-words.ts';
+/** How long a sentence stands on the page, in a film and in a video, in real ms. It depends on the reader's language. */
 import { wordCount } from './writing.ts';
 
 /** How fast the reader reads. */
@@ -16,19 +14,11 @@ const READING: Readonly<Record<Pace, { readonly onceMs: number; readonly wordMs:
 /** What a step's motion has come to is there to be seen, however long its sentence has stood by then. */
 export const AFTER_MOTION_MS = 800;
 
-export function readingMs(text: string, pace: Pace, extraWords = 0): number {
+/** An answer grows while it is read, so it gets the time for its greatest length, which is 40 words. */
+export const ANSWER_MS = 15_000;
+
+/** A step's "47 seconds later" is read too, and what became of the requests meanwhile. */
+export function readingMs(text: string, pace: Pace, step?: { laterMs?: number; meanwhile?: object }): number {
   const { onceMs, wordMs } = READING[pace];
-  return onceMs + wordMs * (wordCount(text) + extraWords);
-}
-
-interface StepText {
-  readonly fact: BeatFact;
-  readonly laterMs?: number;
-  readonly meanwhile?: Counted;
-}
-
-export function standsMs({ fact, laterMs, meanwhile }: StepText, pace: Pace): number {
-  const { lead, rest } = beatText(fact);
-  // "47 seconds later" is read too, and what became of the requests meanwhile.
-  return readingMs(`${lead} ${rest}`, pace, (laterMs === undefined ? 0 : 3) + (meanwhile === undefined ? 0 : 6));
+  return onceMs + wordMs * (wordCount(text) + (step?.laterMs ? 3 : 0) + (step?.meanwhile ? 6 : 0));
 }

@@ -5,11 +5,11 @@ import type { Playback } from '../model/protocol/playback.ts';
 import type { LedRun, RunInput } from '../model/runs/run.ts';
 import type { History } from '../runs/history/history.ts';
 import { isBefore } from '../runs/history/playhead.ts';
-import type { Storyteller } from './playback/storyteller.ts';
+import type { PresentStory } from './playback/present-story.ts';
 
 /** What a follower needs of whoever runs the cluster. */
 interface FollowerHost {
-  readonly story: Storyteller;
+  readonly story: PresentStory;
   create(options: ClusterOptions, choices?: SavedChoices): History;
   /** The history has come to another cluster. */
   show(): void;
@@ -70,7 +70,7 @@ export class Follower {
     this.run = undefined;
     this.move(history, realMs, stop);
     this.tell(history);
-    this.host.story.advance(history, 0, stop);
+    if (this.host.story.isLooking) this.host.story.lookOn(history, stop);
     if (!this.isBusy) history.cluster.publish();
   }
 
@@ -136,12 +136,23 @@ export class Follower {
 
   private tell(history: History): void {
     const { story } = this.host;
-    if (this.told === undefined || history.cluster.now < this.told.since) return;
+    const { told } = this;
+    if (told === undefined || history.cluster.now < told.since) return;
+    const { since, telling, leadsToAnswer = false, keeps, earlier = [], beat } = told;
+    story.tell(telling, undefined);
+    // Somebody who has come late has not seen the stories whose steps this one keeps.
+    for (const one of earlier.filter((one) => !story.wasToldFrom(history, one.since))) {
+      story.tellFrom(history, one.since, leadsToAnswer);
+      story.keep(one.keeps);
+      story.lastEndBy(history, since);
+    }
     if (this.story !== this.storyKey) {
-      story.tell(this.told.telling, undefined);
-      story.tellFrom(history, this.told.since, this.told.leadsToAnswer === true);
+      // A slow screen may not have found all steps of the story before.
+      if (keeps && story.line.since < since) story.lastEndBy(history, since);
+      story.tellFrom(history, since, leadsToAnswer);
       this.story = this.storyKey;
     }
-    story.standAt(this.told.beat);
+    story.keep(keeps);
+    story.standAt(beat);
   }
 }

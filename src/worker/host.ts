@@ -217,13 +217,13 @@ export class Host {
         player.story.tell(message.telling, history);
         break;
       case 'oneByOne':
-        player.story.isOneByOne = message.isOn;
+        player.teller.isOneByOne = message.isOn;
         break;
       case 'beat':
         this.tellBeat(message.to, message.still === true);
         break;
       case 'runUntilIdle':
-        if (history !== undefined) player.story.rush(history);
+        if (history !== undefined) player.teller.rush(history);
         break;
       case 'visible':
         this.time.isVisible = message.visible;
@@ -404,26 +404,26 @@ export class Host {
   /** Forward time moves to a beat; back it is shown where it was when all of the beat had happened. */
   private tellBeat(to: BeatWanted, isStill: boolean): void {
     const { history } = this.shown;
-    const { story } = this.player;
+    const { story, teller } = this.player;
     if (history === undefined || ((to === 'next' || to === 'onward') && this.bridgeClients.haveTime)) return;
     if (to === 'onward') {
       // The page's timer may have run out just as the story went on, and it runs during a countdown too.
-      if (!story.isGoingOn && !this.player.isCountingDown) this.player.goOn(history, 1, isStill);
+      if (!teller.isGoingOn && !this.player.isCountingDown) this.player.goOn(history, 1, isStill);
       return;
     }
     if (to === 'skip') {
       this.player.skipWait(history, isStill);
       return;
     }
-    story.noteStepping();
-    const earlier = to === 'next' ? undefined : story.earlier(to);
+    teller.noteStepping();
+    const earlier = to === 'next' ? undefined : teller.earlier(to);
     if (earlier !== undefined)
       this.longTasks.seek(history, earlier.at, undefined, () => {
         this.show();
         story.standAt(earlier.place);
         history.cluster.publish();
       });
-    else if (to === 'next') story.goOn(1, isStill);
-    else if (to !== 'previous') story.goOn(to - story.told, isStill);
+    else if (to === 'next') teller.goOn(1, isStill);
+    else if (to !== 'previous') teller.goOn(to - story.place, isStill);
   }
 }

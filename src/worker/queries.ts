@@ -33,5 +33,6 @@ export function answerQuery(query: Query, host: Queried): QueryAnswers[keyof Que
     const hasOnlySetUp = history.branches.every(({ inputs }) => inputs.length <= history.setUpInputs);
     return { run: withBranches(run(query.isQuick, query.sight), history), number, hasOnlySetUp };
   }
-  return answerOf(query, player.results.answering(history, query), run, player.story.heldBack) ?? null;
+  const { line, place } = player.story;
+  return answerOf(query, player.results.answering(history, query), run, line.beats[place]?.heldBack) ?? null;
 }

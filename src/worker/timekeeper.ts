@@ -72,7 +72,7 @@ export class Timekeeper {
   private forecastRestMs(): number | undefined {
     const { forecaster, parts, longTasks, player, shown } = this.host;
     if (forecaster.round === undefined || shown.history === undefined) return undefined;
-    return parts.holdsTime || longTasks.isBusy || (this.isVisible && player.story.keepsReaderWaiting) ? undefined : 0;
+    return parts.holdsTime || longTasks.isBusy || (this.isVisible && player.teller.keepsReaderWaiting) ? undefined : 0;
   }
 
   /** Only the forecast waits for a script that its copies need and that does not arrive. */
@@ -100,7 +100,7 @@ export class Timekeeper {
     const comparison = this.host.comparison();
     const follower = this.host.follower();
     // These need all the time there is, so they work through the rest, while the next tick is planned already.
-    const isAwaited = longTasks.isBusy || opening.isLoading || player.story.keepsReaderWaiting || player.isHurrying;
+    const isAwaited = longTasks.isBusy || opening.isLoading || player.teller.keepsReaderWaiting || player.isHurrying;
     const hasNoRest = isAwaited || shown.history?.isLarge;
     if (hasNoRest) this.ticks.plan();
     const run = (stop: Stop): void => {

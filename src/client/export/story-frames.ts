@@ -87,7 +87,7 @@ export async function* storyFrames(
     await draw();
     done = step.done;
     const text = caption?.lines.map((line) => line.text).join(' ') ?? '';
-    let leftMs = text === '' ? 0 : readingMs(text, pace);
+    let leftMs = text === '' ? 0 : readingMs(text, pace, beat);
     for (; glides.isMoving; leftMs -= frameMs) yield { scene: glides.after(frameMs), caption, ms: frameMs, done };
     if (text !== '') yield { scene: glides.after(0), caption, ms: Math.max(leftMs, frameMs), done };
   }

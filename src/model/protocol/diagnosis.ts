@@ -101,6 +101,8 @@ export interface Repair {
   readonly acts: readonly Act[];
   /** The command that does the same. The repair of a machine or a network has none. */
   readonly command?: string;
+  /** It takes a workload back to its previous revision. */
+  readonly isRollback?: true;
 }
 
 export interface Prognosis {

@@ -1,5 +1,5 @@
 import type { Countdown } from './playback.ts';
-import type { Telling } from './story.ts';
+import type { Kept, Telling } from './story.ts';
 
 /** Real time between two of the virtual times of a `LeaderPosition`. */
 export const SAMPLE_MS = 50;
@@ -18,6 +18,9 @@ export interface LeaderPosition {
     readonly telling: Telling;
     /** Such a story has other steps. */
     readonly leadsToAnswer?: boolean;
+    readonly keeps?: Kept | undefined;
+    /** The stories whose steps it keeps, the oldest first. */
+    readonly earlier?: readonly { readonly since: number; readonly keeps?: Kept | undefined }[];
     readonly beat: number;
     readonly isShown: boolean;
     readonly burstFrom?: number;

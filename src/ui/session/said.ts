@@ -1,10 +1,6 @@
-import { wordCount } from '../../words/writing.ts';
+import { readingMs } from '../../words/reading-time.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';
-
-/** Real time for the eye to find a sentence, and for each of its words. */
-const FOUND_MS = 2_000;
-const WORD_MS = 350;
 
 interface Notice {
   timer?: ReturnType<typeof setTimeout>;
@@ -16,7 +12,8 @@ export function say(session: Session, text: string): void {
   const notice = noticeOf(session);
   clearTimeout(notice.timer);
   session.said.setState({ text });
-  notice.timer = setTimeout(() => session.said.setState({ text: undefined }), FOUND_MS + WORD_MS * wordCount(text));
+  // The eye has to find a notice first, whatever the reader's pace is.
+  notice.timer = setTimeout(() => session.said.setState({ text: undefined }), readingMs(text, 'calm'));
 }
 
 /** Work that ends sooner than this needs no word. */

@@ -19,7 +19,9 @@ export interface StoryState {
   readonly staged?: readonly Beat[];
   /** What is told just now; undefined as long as nothing has happened, and at fixed speeds. */
   readonly story: KnownStory | undefined;
-  /** The steps that it goes on from, after a command that only read. Their places count back from -1. */
+  /** The stories that it goes on from, after a command that only read. */
+  readonly kept?: readonly KnownStory[] | undefined;
+  /** Their steps, whose places count back from -1. */
   readonly earlier?: readonly Beat[] | undefined;
   /** Where in it the cluster is; its `beat` is -1 before the first. */
   readonly told: Told | undefined;

@@ -3,13 +3,14 @@ import type { StoryEvent } from '../../model/channel/source.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
-import { AFTER_MOTION_MS, standsMs } from '../../words/reading-time.ts';
+import { beatText } from '../../words/first-words.ts';
+import { AFTER_MOTION_MS, readingMs } from '../../words/reading-time.ts';
 import { perSession } from './per-session.ts';
 import { preferences } from './preferences.ts';
 import { seek } from './seek.ts';
 import type { Session } from './session.ts';
 import type { StoryState, ToldBeat } from './story-state.ts';
-import { type KnownStory, stepsBefore, ToldStories } from './told-stories.ts';
+import { type KnownStory, keptBy, ToldStories } from './told-stories.ts';
 
 export type * from './story-state.ts';
 
@@ -165,7 +166,8 @@ function update(session: Session): void {
   // Of one that has just begun nothing may be known yet.
   const told = known.length > all.length && !all.some(({ id }) => id === position?.story) ? undefined : position;
   const present = all.find(({ id }) => id === told?.story);
-  const earlier = stepsBefore(all, present);
+  const kept = present?.keeps && keptBy(present, all);
+  const earlier = kept?.flatMap(({ beats }) => beats);
   const beat = told?.isOutdated ? undefined : stepIn({ story: present, told, earlier });
   const hasHappened = ({ at, story: id, beat: place }: ToldBeat): boolean =>
     at <= newest || (id === told?.story && place <= told.beat);
@@ -174,16 +176,22 @@ function update(session: Session): void {
   const staged = stagedBeats(narrator, position, present);
   session.story.setState({
     story: present,
+    kept,
     earlier,
     staged,
     told,
     beat,
     list,
-    standsMs: beat === undefined ? 0 : standsMs(beat, preferences.getState().pace),
+    standsMs: beat === undefined ? 0 : standsMs(beat),
   });
   // The reader follows the motion first, so the reading time begins again when that is over.
   if (beat !== before || told?.isShown !== wasTold?.isShown) narrator.beganAt = performance.now();
   goOnInTime(session);
+}
+
+function standsMs(beat: Beat): number {
+  const { lead, rest } = beatText(beat.fact);
+  return readingMs(`${lead} ${rest}`, preferences.getState().pace, beat);
 }
 
 /** Every command begins a story. Until that is known to need other layers, those of the last one stay open. */

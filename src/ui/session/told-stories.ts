@@ -1,6 +1,6 @@
 import type { StoryEvent } from '../../model/channel/source.ts';
 import type { BranchView } from '../../model/protocol/playback.ts';
-import { type Beat, beatsUntil, type Kept, type Story } from '../../model/protocol/story.ts';
+import { beatsUntil, type Kept, type Story } from '../../model/protocol/story.ts';
 
 /** A story, and the virtual time at which it begins. */
 export interface KnownStory extends Story {
@@ -45,15 +45,12 @@ export class ToldStories {
   }
 }
 
-/** The steps that were told before a story, with nothing but reads between them and it. */
-export function stepsBefore(
-  stories: readonly KnownStory[],
-  story: KnownStory | undefined,
-): readonly Beat[] | undefined {
-  if (!story?.keeps) return undefined;
+/** The stories whose steps a story keeps, because nothing but reads lies between them and it. */
+export function keptBy(story: KnownStory, stories: readonly KnownStory[]): readonly KnownStory[] {
+  if (!story.keeps) return [];
   const before = stories.filter(({ since }) => since < story.since);
   const first = before.findLastIndex(({ keeps }) => !keeps);
-  return before.slice(Math.max(0, first)).flatMap(({ beats }) => beats);
+  return before.slice(Math.max(0, first)).filter(({ keeps, beats }) => !keeps || beats.length > 0);
 }
 
 /** What would have come later in a story did not come. */

@@ -27,16 +27,17 @@ interface Wait extends Pick<Countdown, 'beat' | 'until' | 'say' | 'reason'> {
 
 /** Keeps a story from passing over a long wait by itself. The cluster then goes through that wait in real time. */
 export class LongWaits {
-  private readonly story: Storyteller;
+  private readonly teller: Storyteller;
   private last: Wait | undefined;
 
-  constructor(story: Storyteller) {
-    this.story = story;
+  constructor(teller: Storyteller) {
+    this.teller = teller;
   }
 
   /** Whether the story has to wait before its next step. If so, the countdown has begun. */
   beginsBefore(beat: Beat, now: number): boolean {
-    const { story, last } = this;
+    const { last } = this;
+    const { story } = this.teller;
     const begins = beat.from + (beat.laterMs ?? 0);
     // A step may also take long in itself, as the rest of a slow rollout does.
     const until = [
@@ -49,7 +50,7 @@ export class LongWaits {
     }
     // The last seconds of a wait are too short for a story to name their reason.
     const reason = beat.wait ?? (this.isRestOfLast(now, until) ? last?.reason : undefined);
-    this.last = { story: story.id, beat: story.told + 1, until, say: beat.fact.say, reason, isOver: false };
+    this.last = { story: story.id, beat: story.place + 1, until, say: beat.fact.say, reason, isOver: false };
     return true;
   }
 
@@ -66,8 +67,8 @@ export class LongWaits {
   }
 
   private standsBefore(wait: Wait): boolean {
-    const { story } = this;
-    return wait.story === story.id && wait.beat === story.told + 1 && !story.isTold;
+    const { story } = this.teller;
+    return wait.story === story.id && wait.beat === story.place + 1 && !story.isTold;
   }
 
   /**
@@ -75,7 +76,7 @@ export class LongWaits {
    * The countdown of the story before stands until then.
    */
   inherit({ followsResult }: Countdown): void {
-    this.last &&= { ...this.last, story: this.story.id, beat: 0, inherited: { followsResult } };
+    this.last &&= { ...this.last, story: this.teller.story.id, beat: 0, inherited: { followsResult } };
   }
 
   get isInherited(): boolean {
@@ -94,14 +95,15 @@ export class LongWaits {
 
   /** It stays while the wait is being skipped, so that the reader sees it run down. */
   countdownAt(now: number): Countdown | undefined {
-    const { last, story } = this;
+    const { last } = this;
+    const { story, isMoving, isBusy } = this.teller;
     if (last === undefined || last.story !== story.id) return undefined;
     const { beat, until, say, reason, inherited, isOver } = last;
-    const isRunningDown = beat === story.told && story.isMoving && now < until;
-    const stands = this.standsBefore(last) && (!isOver || (inherited !== undefined && story.isBusy));
+    const isRunningDown = beat === story.place && isMoving && now < until;
+    const stands = this.standsBefore(last) && (!isOver || (inherited !== undefined && isBusy));
     if (!stands && !isRunningDown) return undefined;
     const followsResult =
-      inherited?.followsResult ?? story.beats.slice(beat).every(({ fact }) => STILL_FAILING.has(fact.say));
+      inherited?.followsResult ?? story.line.beats.slice(beat).every(({ fact }) => STILL_FAILING.has(fact.say));
     return { beat, until, say, reason, followsResult, ...((isOver || isRunningDown) && { isEnding: true }) };
   }
 }

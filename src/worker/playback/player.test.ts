@@ -15,7 +15,7 @@ it('at a fixed speed, the end of a story does not move the clock', () => {
   player.play();
   // As in a page, the story is found a little at a time.
   let calls = 0;
-  while (player.story.isBusy) player.advance(history, 50, () => ++calls % 20 === 0);
+  while (player.teller.isBusy) player.advance(history, 50, () => ++calls % 20 === 0);
   player.advance(history, 1_000, () => false);
   expect(history.cluster.now - start).toBeCloseTo(1_000);
 });

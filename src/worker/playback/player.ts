@@ -7,6 +7,7 @@ import type { History } from '../../runs/history/history.ts';
 import { FastForward } from './fast-forward.ts';
 import { LongWaits } from './long-waits.ts';
 import { type Skip, skipOf } from './pace.ts';
+import type { PresentStory } from './present-story.ts';
 import { Results } from './results.ts';
 import type { StoryPart } from './story-lines.ts';
 import { Storyteller } from './storyteller.ts';
@@ -37,7 +38,7 @@ interface TypedCommand {
 
 /** The story that a command has ended, for as long as that command may turn out only to read. */
 interface EndedStory {
-  readonly kept: Kept;
+  readonly kept: Kept | undefined;
   readonly told: Told | undefined;
   readonly isStepped: boolean;
   /** The id of the story that the command has begun. */
@@ -53,7 +54,8 @@ export class Player {
   hasBursts: () => boolean = () => false;
   /** Whether a long wait is a countdown. Otherwise a script sets the pace, and the story passes over every wait. */
   hasCountdowns: () => boolean = () => false;
-  readonly story: Storyteller;
+  readonly teller: Storyteller;
+  readonly story: PresentStory;
   private readonly waits: LongWaits;
   readonly results = new Results();
   private readonly fastForward: FastForward;
@@ -70,8 +72,9 @@ export class Player {
   private ended: EndedStory | undefined;
 
   constructor(tell: (part: StoryPart) => void, nothingAhead = (): void => {}) {
-    this.story = new Storyteller(tell);
-    this.waits = new LongWaits(this.story);
+    this.teller = new Storyteller(tell);
+    this.story = this.teller.story;
+    this.waits = new LongWaits(this.teller);
     this.fastForward = new FastForward({
       findStory: (history) => this.findStory(history),
       tellFromHere: (history) => {
@@ -85,9 +88,9 @@ export class Player {
   /** Whether time moves, or is going to. */
   isGoing(history: History): boolean {
     if (this.isHurrying) return true;
-    if (this.isVisited()) return this.story.isBusy;
+    if (this.isVisited()) return this.teller.isBusy;
     if (this.command !== undefined) return true;
-    return this.story.isBusy || (this.playing && (this.speed !== 'story' || this.isWaitedFor(history)));
+    return this.teller.isBusy || (this.playing && (this.speed !== 'story' || this.isWaitedFor(history)));
   }
 
   /**
@@ -115,11 +118,11 @@ export class Player {
   }
 
   forward(history: History, by: Forward): void {
-    const { story, fastForward } = this;
+    const { story, teller, fastForward } = this;
     this.command = undefined;
     this.results.stopWaiting();
     if (by !== 'next') fastForward.to(history, (fastForward.endsAt ?? history.cluster.now) + by);
-    else if (this.speed === 'story' && !story.isTold && !this.isVisited()) story.goOn(1, true);
+    else if (this.speed === 'story' && !story.isTold && !this.isVisited()) teller.goOn(1, true);
     else fastForward.toNextThing(history);
   }
 
@@ -133,16 +136,16 @@ export class Player {
   tickMs({ cluster, isLarge }: History): number {
     if (this.isHurrying) return this.results.holdsClock || this.fastForward.isBusy ? 0 : TICK_MS;
     const isRealTime = this.speed === 1 || this.speed === 'story' || (isLarge && this.speed > 1);
-    if (!isRealTime || this.story.isBusy || this.isVisited() || cluster.isTypedIn) return TICK_MS;
+    if (!isRealTime || this.teller.isBusy || this.isVisited() || cluster.isTypedIn) return TICK_MS;
     return cluster.settled ? CALM_TICK_MS : REAL_TIME_TICK_MS;
   }
 
   setSpeed(speed: Speed, history: History | undefined): void {
     const isTold = speed === 'story' && this.speed !== 'story';
     this.speed = speed;
-    if (speed !== 'story') this.story.hold();
-    if (isTold && this.playing) this.story.release();
-    if (isTold && history !== undefined) this.story.find(history);
+    if (speed !== 'story') this.teller.hold();
+    if (isTold && this.playing) this.teller.release();
+    if (isTold && history !== undefined) this.teller.find(history);
   }
 
   /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
@@ -151,28 +154,28 @@ export class Player {
     this.command = undefined;
     this.fastForward.cancel();
     this.results.stopWaiting();
-    if (this.speed === 'story' || !history.isLarge) this.story.find(history);
-    else this.story.leave(undefined);
+    if (this.speed === 'story' || !history.isLarge) this.teller.find(history);
+    else this.story.leave();
   }
 
   play(): void {
     this.playing = true;
     this.command = undefined;
     // At a fixed speed, the rest of a story must not carry the clock minutes ahead.
-    if (this.speed === 'story') this.story.release();
+    if (this.speed === 'story') this.teller.release();
   }
 
   pause(): void {
     this.playing = false;
     this.command = undefined;
-    this.story.hold();
+    this.teller.hold();
   }
 
   /** Lets a paused cluster run until the command that was just typed has answered. It stays paused. */
   answerCommand(history: History, terminal: string): void {
     if (this.playing || this.isVisited() || !history.cluster.isTypedIn) return;
     // The first step of the story may be minutes away, so it is not told unasked.
-    if (this.speed === 'story') this.story.find(history);
+    if (this.speed === 'story') this.teller.find(history);
     this.command = { terminal, at: history.cluster.now };
   }
 
@@ -194,38 +197,43 @@ export class Player {
       this.story.end(history);
       return;
     }
-    const { story } = this;
+    const { story, teller } = this;
     const { now } = history.cluster;
     const told = story.actsToldAt(now);
     const mayOnlyRead = this.mayOnlyRead(history);
     const countdown = this.isCountingDown && mayOnlyRead && this.waits.countdownAt(now);
     const kept = countdown ? 'steps' : story.keptAt(now);
     const isTried = mayOnlyRead && this.results.holdsClock && story.id !== undefined;
-    const before = isTried ? { kept, told: story.positionAt(now), isStepped: !story.mayBurst } : undefined;
+    const before = isTried ? { kept, told: teller.positionAt(now), isStepped: !teller.mayBurst } : undefined;
     this.changesBefore = changingCommandsIn(history.cluster.kernel);
     story.begin(history);
     this.ended = before && { ...before, next: story.id };
     if (countdown) this.waits.inherit(countdown);
     if (still !== undefined && !this.isVisited()) this.goOn(history, told + 1, still);
+    // A saved file needs no trial: it never changes the cluster.
+    if (mayOnlyRead && !this.results.holdsClock && this.hasCountdowns()) teller.keep(kept);
   }
 
-  /** Of the last input. What a command does is known before the clock goes on, if it is tried in a copy. */
-  private mayOnlyRead({ script }: History): boolean {
-    const { input } = script.inputs.at(-1) ?? {};
+  /**
+   * Of the last input. What a command does is known before the clock goes on, if it is tried in a copy. With more detail
+   * than the main steps, even a read has steps of its own.
+   */
+  private mayOnlyRead({ script, cluster }: History): boolean {
+    const { input, at } = script.inputs.at(-1) ?? {};
     const isTried = input !== undefined && 'terminal' in input && this.results.holdsClock;
-    return this.story.tellsMainSteps && (isTried || input?.act === 'saveFile');
+    return this.story.telling === 'gist' && (isTried || (input?.act === 'saveFile' && at === cluster.now));
   }
 
   /** Call it when the last command has been tried. */
   private keepStoryAfterRead(history: History, { kept, isStepped, next }: EndedStory): void {
-    const { story } = this;
+    const { story, teller } = this;
     const { copy, terminal } = this.results.aheadOf(history) ?? {};
     this.ended = undefined;
     if (copy === undefined || terminal === undefined || story.id !== next) return;
     const line = ranLinesIn(copy.kernel, terminal).at(-1);
     if (changingCommandsIn(copy.kernel) > this.changesBefore || (line !== undefined && hasWritten(line))) return;
-    story.keep(kept);
-    if (isStepped && kept === 'sentence') story.noteStepping();
+    teller.keep(kept);
+    if (isStepped && kept === 'sentence') teller.noteStepping();
     history.cluster.publish();
   }
 
@@ -238,20 +246,20 @@ export class Player {
   goOn(history: History, beats: number, still: boolean): void {
     const waitsBefore = (beat: Beat): boolean =>
       this.hasCountdowns() && this.waits.beginsBefore(beat, history.cluster.now);
-    this.story.goOn(beats, still, waitsBefore);
-    if (this.playing && this.hasBursts()) this.story.runOn(history);
+    this.teller.goOn(beats, still, waitsBefore);
+    if (this.playing && this.hasBursts()) this.teller.runOn(history);
   }
 
   /** Passes over the rest of the countdown. A request that comes just after its end must not skip the step as well. */
   skipWait(history: History, still: boolean): void {
     if (!this.isCountingDown) return;
     this.endWait(history);
-    this.story.goOn(1, still);
+    this.teller.goOn(1, still);
   }
 
   /** A story that has yet to come to the wait has been asked for its step already, and must not tell two. */
   private endWait(history: History): void {
-    if (this.waits.isInherited) this.story.find(history);
+    if (this.waits.isInherited) this.teller.find(history);
     this.waits.end();
   }
 
@@ -267,12 +275,12 @@ export class Player {
     this.story.begin(history);
     const latest = history.cluster.now + INTERRUPTION_MS;
     while (!isAnswered() && history.cluster.now < latest) history.advanceTo(history.cluster.now + 1);
-    this.story.find(history);
+    this.teller.find(history);
   }
 
   /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */
   advance(history: History, realMs: number, stop: () => boolean): void {
-    const { story, command, results, fastForward } = this;
+    const { story, teller, command, results, fastForward } = this;
     const { holdsClock } = results;
     const endsAt = results.isBusy ? results.goOn(history, stop) : undefined;
     if (endsAt !== undefined && endsAt > history.cluster.now) fastForward.to(history, endsAt);
@@ -280,7 +288,7 @@ export class Player {
     if (this.ended !== undefined && !results.holdsClock) this.keepStoryAfterRead(history, this.ended);
     if (holdsClock) {
       const written = results.aheadOf(history);
-      if (written !== undefined) story.expectWrite(written.changedAt);
+      if (written !== undefined) teller.expectWrite(written.changedAt);
       return;
     }
     if (fastForward.isBusy) {
@@ -295,12 +303,12 @@ export class Player {
       this.countDown(history, realMs, stop);
       return;
     }
-    const wasBusy = story.isBusy;
-    const keepsCommandWaiting = wasBusy && !story.isMoving && this.playing && this.hasCommandToRun(history);
+    const wasBusy = teller.isBusy;
+    const keepsCommandWaiting = wasBusy && !teller.isMoving && this.playing && this.hasCommandToRun(history);
     this.lookedMs = keepsCommandWaiting ? this.lookedMs + realMs : 0;
-    if (wasBusy) story.advance(history, realMs, stop);
+    if (wasBusy) teller.advance(history, realMs, stop);
     const runs = this.speed === 'story' ? this.isWaitedFor(history) : this.playing;
-    if (runs && (!wasBusy || (this.lookedMs > COMMAND_WAITS_MS && !story.isMoving))) {
+    if (runs && (!wasBusy || (this.lookedMs > COMMAND_WAITS_MS && !teller.isMoving))) {
       // Time goes on only for the command's sake. One tick more would pass the steps that follow within milliseconds.
       const isForCommand = this.isInStory && history.cluster.isTypedIn;
       story.isCarriedByCommand = isForCommand;
@@ -311,7 +319,7 @@ export class Player {
   }
 
   private countDown(history: History, realMs: number, stop: () => boolean): void {
-    const { story, waits } = this;
+    const { teller, waits } = this;
     const { handoverAt = 0 } = waits;
     const { now } = history.cluster;
     if (now < handoverAt) history.advanceTo(Math.min(now + realMs, handoverAt), stop);
@@ -320,8 +328,8 @@ export class Player {
       this.goOn(history, 1, false);
     }
     // A command that has moved the clock leaves the story with nothing asked for.
-    if (waits.isInherited && !story.isBusy) this.goOn(history, 1, false);
-    if (story.isBusy) story.advance(history, realMs, stop);
+    if (waits.isInherited && !teller.isBusy) this.goOn(history, 1, false);
+    if (teller.isBusy) teller.advance(history, realMs, stop);
   }
 
   /** Virtual per real time for real programs: never slower than their own clocks. */
@@ -353,21 +361,21 @@ export class Player {
 
   /** What the page is told with a frame of that time. */
   playback(history: History): Playback {
-    const { playing, speed, story } = this;
+    const { playing, speed, story, teller } = this;
     const { now } = history.cluster;
     const skipped: Skip | undefined =
       this.steppedFrom === undefined
-        ? (this.fastForward.takeSkip() ?? story.takeSkip())
+        ? (this.fastForward.takeSkip() ?? teller.motion?.takeSkip())
         : skipOf(this.steppedFrom, now);
-    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.positionAt(now) };
+    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: teller.positionAt(now) };
     if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
     const { ended } = this;
     const mayStand = ended?.kept === 'sentence' && ended.next === story.id && this.results.holdsClock;
-    const told = mayStand ? ended.told : story.positionAt(now);
-    const ownRate = (!story.isBusy || this.isCountingDown) && this.isWaitedFor(history) ? 1 : story.rate;
+    const told = mayStand ? ended.told : teller.positionAt(now);
+    const ownRate = (!teller.isBusy || this.isCountingDown) && this.isWaitedFor(history) ? 1 : teller.rate;
     const rate = this.fastForward.isBusy || this.results.holdsClock ? 0 : ownRate;
     const wait = this.hasCountdowns() ? this.waits.countdownAt(now) : undefined;
-    const countdown = wait && { ...wait, isUnwanted: this.hasBursts() && story.mayBurst };
+    const countdown = wait && { ...wait, isUnwanted: this.hasBursts() && teller.mayBurst };
     return {
       playing,
       speed,

@@ -21,8 +21,21 @@ export interface Line {
   changes: readonly number[];
   /** The reader has asked for one of its steps, so it has no more bursts. */
   isStepped?: true;
-  keeps?: Kept;
+  keeps?: Kept | undefined;
 }
+
+/** While no story is told. */
+export const NO_LINE: Line = {
+  id: 0,
+  telling: 'gist',
+  since: -1,
+  until: Number.POSITIVE_INFINITY,
+  beats: [],
+  isWhole: true,
+  endsAt: 0,
+  changes: [],
+  isStepped: true,
+};
 
 /** An older story is worked out again when the reader goes back to it. */
 export const MOST_STORIES = 40;

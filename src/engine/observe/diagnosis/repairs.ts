@@ -69,6 +69,7 @@ export function untainting(node: Node, { key, effect }: Taint): Repair {
 
 export const inTurn = (repairs: readonly Repair[]): Repair => ({
   ...(repairs.every(({ command }) => command) && { command: repairs.map(({ command }) => command).join(' && ') }),
+  ...(repairs[0]?.isRollback && { isRollback: true }),
   acts: repairs.flatMap(({ acts }) => acts),
 });
 
@@ -81,14 +82,17 @@ export const replicaSetsOf = (exam: Examination, deployment: KubernetesObject): 
 /** What `kubectl rollout undo` does, if there is an earlier revision. */
 export function rollingBack(exam: Examination, workload: KubernetesObject): Repair[] {
   const command = sh`kubectl rollout undo ${targetOf(refOf(workload))}`;
+  const by = (type: PatchType, patch: object): Repair[] => [
+    { ...patching(workload, type, patch, command), isRollback: true },
+  ];
   if (workload.kind !== 'Deployment') {
     const revisions = exam.ownedBy<ControllerRevision>(workload, 'ControllerRevision');
     const [, before] = revisions.toSorted((a, b) => b.revision - a.revision);
-    return before?.data ? [patching(workload, 'strategic', before.data as object, command)] : [];
+    return before?.data ? by('strategic', before.data as object) : [];
   }
   const template = replicaSetsOf(exam, workload)[1]?.spec.template;
   if (template === undefined) return [];
   const { 'pod-template-hash': _hash, ...labels } = template.metadata?.labels ?? {};
   const value = { ...template, metadata: { ...template.metadata, labels } };
-  return [patching(workload, 'json', [{ op: 'replace', path: '/spec/template', value }], command)];
+  return by('json', [{ op: 'replace', path: '/spec/template', value }]);
 }

@@ -278,9 +278,10 @@ export class Lookahead {
     return true;
   }
 
-  /** Whoever types sees in the terminal that nothing has changed. */
-  private get isTyped(): boolean {
-    return this.cluster.kernel.log.acts.at(-1)?.body.type === 'typed';
+  /** Whoever types sees in the terminal that nothing has changed, and nobody expects a change from saving a file. */
+  private get isOnLaptop(): boolean {
+    const type = this.cluster.kernel.log.acts.at(-1)?.body.type;
+    return type === 'typed' || type === 'saved';
   }
 
   /** `isCutShort`: something else is done to the cluster, so how this would have ended is not known. */
@@ -292,7 +293,7 @@ export class Lookahead {
     const last: BeatFact | undefined =
       end === 'retries'
         ? { say: 'only-retries' }
-        : this.beats.length === 0 && !this.isTyped
+        : this.beats.length === 0 && !this.isOnLaptop
           ? { say: 'nothing-changed' }
           : undefined;
     // What is only tried again takes no time to tell.

@@ -5,7 +5,7 @@ import styles from './Followed.module.css';
 import { TEXT } from './text.ts';
 
 /** Rules that only lead on to others: they are there for who wants to read all. */
-const LEADING: ReadonlySet<string> = new Set(['rule-leads', 'rule-mark', 'rule-accepts']);
+const LEADING: ReadonlySet<Match['rule']['fact']['say']> = new Set(['rule-leads', 'rule-mark', 'rule-accepts']);
 
 /** The rules that a packet met on one machine, chain by chain: in plain words, and on request with their text. */
 export function MetRules({ matches }: { readonly matches: readonly Match[] }) {

@@ -36,13 +36,13 @@ export function RepairButton({ repair, finding, title, small, onAct }: RepairBut
     <Button
       look={small ? 'outlined' : 'primary'}
       small={small}
-      icon="repair"
+      icon={repair.isRollback && !correction ? 'undo' : 'repair'}
       className={styles.repair}
       title={correction ? path : title}
       data-repair=""
       onClick={run}
     >
-      {correction ? TEXT.correct(correction.line) : TEXT.repair}
+      {correction ? TEXT.correct(correction.line) : repair.isRollback ? TEXT.rollBack : TEXT.repair}
     </Button>
   );
 }
@@ -62,7 +62,14 @@ export function RepairOfSaid({ said, showsSearch, onRepair }: RepairOfSaidProps)
   const finding = findingIn(said, findings, answer?.findings);
   const { repair } = useProspect(finding);
   const isSearching = showsSearch && isForecasting && finding !== undefined;
-  if (repair === undefined) return isSearching && <span className={styles.searching}>{TEXT.searchingRepair}</span>;
+  if (repair === undefined)
+    return (
+      isSearching && (
+        <span className={styles.searching} data-searching="">
+          {TEXT.searchingRepair}
+        </span>
+      )
+    );
   const onAct = (): void => onRepair?.(repair.command ?? commandLineOfAll(repair.acts));
   return <RepairButton repair={repair} finding={onRepair ? undefined : finding} title={repair.command} onAct={onAct} />;
 }

@@ -26,7 +26,13 @@ const lookAheadTime: Wait = (done) => {
 };
 
 /** Components that stop, restart and retry after a fault, and an early tally, would distract a room from its question. */
-const ASIDES = ['parts-ended', 'parts-started', 'cut-off', 'only-retries', 'requests-counted'];
+const ASIDES: readonly Beat['fact']['say'][] = [
+  'parts-ended',
+  'parts-started',
+  'cut-off',
+  'only-retries',
+  'requests-counted',
+];
 
 const isPutToRoom = (session: Session): boolean =>
   stopOf(lessonStore(session).getState())?.question !== undefined && session.view.getState().presenting;
@@ -35,7 +41,7 @@ const isPutToRoom = (session: Session): boolean =>
 export const isAside = (session: Session, { fact }: Beat): boolean => isPutToRoom(session) && ASIDES.includes(fact.say);
 
 /** The picture of an idea shows neither a Lease nor how a fault is ended. */
-const UNDRAWN = ['leaders-chosen', 'outside-told'];
+const UNDRAWN: readonly Beat['fact']['say'][] = ['leaders-chosen', 'outside-told'];
 
 /** How far a stop has been told. */
 export interface TellingPlace {

@@ -10,11 +10,13 @@ import { sceneNow, type TeachersScreen } from './scene.ts';
 const SAMPLES = 5;
 
 function toldNow(session: Session): LeaderPosition['told'] {
-  const { story: present, told } = session.story.getState();
+  const { story: present, told, kept } = session.story.getState();
   if (present === undefined || told === undefined) return undefined;
   const { beat, isShown, burstFrom } = told;
   const leadsToAnswer = Boolean(answerStore(session).getState().readers);
-  return { leadsToAnswer, since: present.since, telling: present.telling, beat, isShown, burstFrom };
+  const { since, telling, keeps } = present;
+  const earlier = kept?.map((one) => ({ since: one.since, keeps: one.keeps }));
+  return { leadsToAnswer, since, telling, keeps, earlier, beat, isShown, burstFrom };
 }
 
 /** Tells what is new on this page's stage, beginning with all there is; what comes back ends that. */

@@ -23,6 +23,7 @@ export function HowItHappened(): ReactNode {
   return (
     <Button
       icon="steps"
+      data-how=""
       className={styles.how}
       label={STORY_TEXT.howItHappened}
       aria-pressed={isOnWall ? chain?.isOpened === true : undefined}

@@ -25,6 +25,7 @@ import { useEvent } from './caption/use-event.ts';
 import { Awaited, Countdown } from './countdown/late.tsx';
 import { Named } from './Named.tsx';
 import { useFit } from './use-fit.ts';
+import { useHasStood } from './use-has-stood.ts';
 import { useSaid } from './use-said.ts';
 import styles from './Words.module.css';
 
@@ -135,19 +136,14 @@ const BRIDGED_MS = 500;
 /** While the first step is being worked out, the last words stay for a moment, so that the bar does not blink. */
 function useBridged(said: Said, isAwaiting: boolean): Said {
   const last = useRef(said);
-  const [isOverdue, setOverdue] = useState(false);
+  const isOverdue = useHasStood(isAwaiting ? 'awaiting' : undefined, BRIDGED_MS);
   useEffect(() => {
     if (!isAwaiting) last.current = said;
   });
-  useEffect(() => {
-    if (!isAwaiting) return setOverdue(false);
-    const timer = setTimeout(() => setOverdue(true), BRIDGED_MS);
-    return () => clearTimeout(timer);
-  }, [isAwaiting]);
   if (!isAwaiting) return said;
   // An answer ends with the next change.
   if (!isOverdue) return last.current.voice === 'none' || last.current.voice === 'answer' ? said : last.current;
-  return said.voice === 'none' ? { voice: 'picture', words: { lead: TEXT.timePasses, rest: '' } } : said;
+  return said.voice === 'none' ? { voice: 'picture', words: { lead: STORY_TEXT.lookingAhead, rest: '' } } : said;
 }
 
 const stated = ({ lead, rest }: Situation): ReactNode => (

@@ -28,22 +28,30 @@ const NARROW = 41;
 /** The steps of the last story, from left to right, with the waits between them and the users' fate below. */
 export function MainSteps(): ReactNode {
   const session = useSession();
-  const { moments, beats, current } = useSteps();
+  const steps = useSteps();
+  const { moments } = steps;
   // A step that goes from under the pointer is not left.
   // biome-ignore lint/correctness/useExhaustiveDependencies: other steps are the reason.
   useEffect(() => () => pointOut(session), [session, moments]);
   // A lab's sentence goes back to the present when the step that was chosen is out of sight.
   useEffect(() => () => chainStore(session).setState({ chosen: undefined }), [session]);
   if (moments.length === 0) return <p className={styles.none}>{TEXT.none}</p>;
-  return <Moments moments={moments} beats={beats} current={current} />;
+  return <Moments {...steps} />;
 }
 
-function Moments({ moments, beats, current }: ReturnType<typeof useSteps>): ReactNode {
+function Moments({ moments, beats, current, isAtEnd }: ReturnType<typeof useSteps>): ReactNode {
   const list = useRef<HTMLOListElement>(null);
   const size = useSize(list);
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const most = Math.max(1, Math.floor(((size?.height ?? Number.POSITIVE_INFINITY) / rem - TIME_HEIGHT) / STEP_HEIGHT));
   const isNarrow = size !== undefined && size.width < NARROW * rem;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the steps move when these change.
+  useEffect(() => {
+    const last = list.current?.lastElementChild;
+    const end = isAtEnd ? (last?.querySelector('li:last-child > button') ?? last) : undefined;
+    for (const one of [end, list.current?.querySelector('[aria-current]')])
+      one?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [current, isAtEnd, moments, size]);
   // The map has no card for a controller, so this says why it has the icon of another.
   const legend = beats.some(isInManager) && (
     <div className={styles.legend}>
@@ -117,17 +125,12 @@ function WaitCard({ ms, reason, isPending }: Wait & { readonly isPending: boolea
 
 function StepLine({ place, beat, isCurrent }: Step & { readonly isCurrent: boolean }): ReactNode {
   const session = useSession();
-  const element = useRef<HTMLButtonElement>(null);
   const { who, what } = deedOf(beat);
   const { lead } = beatText(beat.fact);
   const ms = lastingMs(beat);
-  useEffect(() => {
-    if (isCurrent) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [isCurrent]);
   return (
     <li>
       <button
-        ref={element}
         type="button"
         className={styles.step}
         title={isInManager(beat) ? `${lead}\n${TEXT.inManager}` : lead}

@@ -13,6 +13,8 @@ export interface ToldSteps {
   readonly beats: readonly Beat[];
   /** The place of the step that the sentence is about. */
   readonly current: number | undefined;
+  /** The cluster has come to the last of them, or is in the wait that follows it. */
+  readonly isAtEnd: boolean;
 }
 
 const NONE: readonly Beat[] = [];
@@ -43,5 +45,5 @@ export function useSteps(): ToldSteps {
     // A lesson may be about to ask how long the next wait is.
     return { moments: momentsAfter(before, hasStop ? past : beats, count), beats: [...before, ...past] };
   }, [before, beats, count, hasStop]);
-  return { ...shown, current: recounted ? chosen : beat && told?.beat };
+  return { ...shown, current: recounted ? chosen : beat && told?.beat, isAtEnd: !recounted && now.count >= count };
 }

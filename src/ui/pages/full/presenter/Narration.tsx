@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../../model/protocol/story.ts';
+import { says } from '../../../../model/says.ts';
 import { divided, type Passage } from '../../../../scene/health/answer-lead.ts';
 import type { AnswerLine } from '../../../../scene/health/what-is-said.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
@@ -25,7 +26,7 @@ import { awaitedOf, type SaidOfStep, Sentence } from './Sentence.tsx';
 import styles from './stop.module.css';
 
 /** During an outage components restart again and again, which would sound like a recovery. */
-const isRestart = ({ fact }: Beat): boolean => ['parts-started', 'parts-ended', 'again'].includes(fact.say);
+const isRestart = ({ fact }: Beat): boolean => says(fact, 'parts-started', 'parts-ended', 'again');
 
 /** The headline outside a lesson. */
 export function Narration(): ReactNode {
