@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Lookahead } from '../engine/cluster.ts';
+import type { SimulatedCluster } from '../engine/index.ts';
 import { bySuite, SEED, sampleInCi } from '../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../engine/testing/stories.ts';
 import web from '../examples/web.yaml?raw';
@@ -11,6 +12,7 @@ import { asShown } from '../model/pods/as-shown.ts';
 import type { Beat } from '../model/protocol/story.ts';
 import type { Watched } from '../testing/scenes/clusters.ts';
 import { EarlyEffects } from '../testing/scenes/early-effects.ts';
+import { manifestOf } from '../testing/scenes/random-stories.ts';
 import { anySituation, bringAbout, momentsOf } from '../testing/scenes/situations.ts';
 import { loadView } from './views.ts';
 
@@ -60,13 +62,8 @@ it.each(situations.map((one) => [one.incidents.map(({ name }) => name), one] as 
   },
 );
 
-it.each([3, 5, 8])('shows no more pods than a quick rollout of %i replicas may have', (replicas) => {
-  const cluster = begin({
-    title: 'The nodes have the image, so the rounds follow each other within a second',
-    before: [{ act: 'apply', text: web.replace('replicas: 3', `replicas: ${replicas}`) }],
-    act: (one) => one.submitTyped('main', 'kubectl rollout restart deployment web\n'),
-  });
-  const { beats } = lookAhead(cluster, 'gist');
+/** The greatest number of an app's pods that a step shows, apart from those that are ending. */
+function mostPodsShown(cluster: SimulatedCluster, beats: readonly Beat[]): number {
   const { state } = watchCluster(cluster);
   const counts = beats.map(({ to, heldBack }) => {
     cluster.advanceTo(Math.max(to, cluster.now));
@@ -76,7 +73,52 @@ it.each([3, 5, 8])('shows no more pods than a quick rollout of %i replicas may h
       .keysOfKind('Pod')
       .filter((key) => key.startsWith('Pod/default/') && !shown.object(key)?.metadata.deletionTimestamp).length;
   });
-  expect(Math.max(...counts), beats.map(wordsOf).join('\n')).toBe(replicas + Math.ceil(replicas / 4));
+  return Math.max(...counts);
+}
+
+const anyRollout = fc.record({
+  replicas: fc.integer({ min: 1, max: 9 }),
+  maxSurge: fc.constantFrom<number | string>(0, 1, 2, '25%', '50%', '100%'),
+  maxUnavailable: fc.constantFrom<number | string>(0, 1, 3, '50%'),
+  behaves: fc.constantFrom('works' as const, 'slow' as const),
+  change: fc.constantFrom(
+    'rollout restart deployment web',
+    'set image deployment/web main=nginx:1.28',
+    'set image deployment/web main=nginx:1.72',
+  ),
+  telling: fc.constantFrom('gist' as const, 'gist' as const, 'parts' as const),
+});
+const rollouts = fc.sample(fc.noBias(anyRollout.filter((one) => one.maxSurge !== 0 || one.maxUnavailable !== 0)), {
+  seed: SEED,
+  numRuns: bySuite({ ci: 2, long: 40 }),
+});
+
+it.each(rollouts)(
+  'shows no more pods than maxSurge allows: %j',
+  ({ replicas, behaves, change, telling, ...rollingUpdate }) => {
+    const manifest = JSON.parse(manifestOf([{ kind: 'Deployment', replicas, behaves }]));
+    manifest.items[0].spec.strategy = { rollingUpdate };
+    const cluster = begin({
+      title: change,
+      before: [{ act: 'apply', text: JSON.stringify(manifest) }],
+      act: (one) => one.submitTyped('main', `kubectl ${change}\n`),
+    });
+    const { beats } = lookAhead(cluster, telling);
+    const { maxSurge } = rollingUpdate;
+    const surge = typeof maxSurge === 'number' ? maxSurge : Math.ceil((replicas * Number.parseInt(maxSurge, 10)) / 100);
+    expect(beats.length).toBeGreaterThan(2);
+    expect(mostPodsShown(cluster, beats), beats.map(wordsOf).join('\n')).toBeLessThanOrEqual(replicas + surge);
+  },
+);
+
+it.each([3, 5, 8])('shows no more pods than a quick rollout of %i replicas may have', (replicas) => {
+  const cluster = begin({
+    title: 'The nodes have the image, so the rounds follow each other within a second',
+    before: [{ act: 'apply', text: web.replace('replicas: 3', `replicas: ${replicas}`) }],
+    act: (one) => one.submitTyped('main', 'kubectl rollout restart deployment web\n'),
+  });
+  const { beats } = lookAhead(cluster, 'gist');
+  expect(mostPodsShown(cluster, beats), beats.map(wordsOf).join('\n')).toBe(replicas + Math.ceil(replicas / 4));
   expect(beats.at(-1)?.fact.say).toBe('rollout-done');
 });
 

@@ -3,15 +3,17 @@
 import { expect, it } from 'vitest';
 import { loadAllParts } from '../engine/parts.ts';
 import web from '../examples/web.yaml?raw';
+import { Reader, typed } from './playback/test-reader.ts';
 import { TestHost } from './test-host.ts';
 
 loadAllParts();
 
 const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
 
-function follow(student: TestHost, teacher: TestHost): void {
+function follow(student: TestHost, teacher: TestHost, earlier?: readonly { since: number }[]): void {
   const story = teacher.said.filter((one) => one.type === 'story').findLast(({ id }) => id === teacher.told?.story);
-  const told = story && teacher.told && { ...teacher.told, since: story.since, telling: story.telling };
+  const told = story &&
+    teacher.told && { ...teacher.told, since: story.since, telling: story.telling, keeps: story.keeps, earlier };
   student.send({
     type: 'follow',
     lead: { times: [teacher.now], told },
@@ -57,4 +59,21 @@ it('a follower has the same cluster and beat: late, in motion, backwards, in ano
   tell(teacher, 1);
   follow(student, teacher);
   expect(student.beats.map(({ fact }) => fact)).toEqual(teacher.beats.map(({ fact }) => fact));
+});
+
+it('a follower has the steps that a read keeps, also if it comes after the read', () => {
+  const storiesOf = (host: TestHost) => host.said.filter((one) => one.type === 'story');
+  const stepsOf = (host: TestHost, at: number) =>
+    storiesOf(host).flatMap(({ since, beats }) => (since === at ? beats.map(({ fact }) => fact.say) : []));
+  const [teacher, early, late] = [new Reader(), new TestHost(), new TestHost()];
+  teacher.act(typed('docker stop kind-worker')).pass(5_000);
+  const { since = 0 } = storiesOf(teacher).at(-1) ?? {};
+  const step = teacher.step;
+  follow(early, teacher);
+  teacher.act(typed('kubectl get pods')).pass(1_000);
+  for (const student of [early, late]) {
+    follow(student, teacher, [{ since }]);
+    expect(storiesOf(student).at(-1)).toMatchObject({ id: student.told?.story, keeps: 'sentence' });
+    expect(stepsOf(student, since).filter((say) => say === step)).toEqual([step]);
+  }
 });

@@ -11,6 +11,7 @@ import { objectsOf } from '../../model/state/cluster-state.ts';
 import { type Watched, watch } from '../../testing/scenes/clusters.ts';
 import { textOf } from '../../testing/scenes/flaws.ts';
 import { anyTiers, appManifest } from '../../testing/scenes/random-apps.ts';
+import { manifestOf } from '../../testing/scenes/random-stories.ts';
 import { bringAbout, type Incident } from '../../testing/scenes/situations.ts';
 import { mapAt } from '../map/index.ts';
 import { openedIn } from './opened.ts';
@@ -98,3 +99,42 @@ it.each(cases)('is not content while the map shows a Service that leads nowhere:
   // A second workload that is still starting is named before the missing endpoints.
   expect([...seen].join()).toMatch(/(has no ready endpoints|a-one is short.* is short of ready pods).*still rejects/);
 });
+
+/** A restart cures each of these, because the new container begins with the files of its image. */
+const AILMENTS = ['rm /usr/share/nginx/html/50x.html', 'kill 1'];
+const anyCure = fc.record({
+  kind: fc.constantFrom('Deployment' as const, 'StatefulSet' as const),
+  replicas: fc.integer({ min: 1, max: 3 }),
+  periodSeconds: fc.constantFrom(1, 3, 10),
+  ailments: fc.array(fc.record({ command: fc.constantFrom(...AILMENTS), pick: fc.nat(2) }), {
+    minLength: 1,
+    maxLength: 3,
+  }),
+});
+
+it.each(fc.sample(fc.noBias(anyCure), { seed: SEED, numRuns: bySuite({ ci: 2, long: 25 }) }))(
+  'does not say that a cured pod keeps restarting: %j',
+  ({ kind, replicas, periodSeconds, ailments }) => {
+    const cluster = createCluster({ seed: 1 });
+    const manifest = JSON.parse(manifestOf([{ kind, replicas, behaves: 'works' }]));
+    const [container] = manifest.items[0].spec.template.spec.containers;
+    container.livenessProbe = { httpGet: { path: '/50x.html', port: 80 }, periodSeconds };
+    cluster.apply(JSON.stringify(manifest));
+    cluster.advance(40_000);
+    for (const { command, pick } of ailments) {
+      const pod = () => cluster.list('Pod', 'default')[pick % replicas] as Pod;
+      const status = () => pod().status?.containerStatuses?.[0];
+      const restarts = (status()?.restartCount ?? 0) + 1;
+      cluster.run(`kubectl exec ${pod().metadata.name} -- sh -c '${command}'`);
+      cluster.runUntil(() => status()?.restartCount === restarts && status()?.ready === true, 120_000);
+      expect(status()).toMatchObject({ restartCount: restarts, ready: true });
+      // Only a probe that passes shows the cure.
+      cluster.advance(periodSeconds * 1_000);
+      for (let look = 0; look < 5; look++) {
+        cluster.advance(3_000);
+        const symptoms = cluster.diagnosis().findings.flatMap((finding) => finding.symptoms.map(({ fact }) => fact));
+        expect(symptoms.filter((fact) => fact.say === 'app-restarts' && !fact.isOnce)).toEqual([]);
+      }
+    }
+  },
+);

@@ -1,61 +1,9 @@
 import { expect, it } from 'vitest';
-import '../../engine/index.ts';
-import web from '../../examples/web.yaml?raw';
 import type { Act } from '../../model/protocol/act.ts';
-import type { Countdown } from '../../model/protocol/playback.ts';
-import type { Kept } from '../../model/protocol/story.ts';
-import { TestHost } from '../test-host.ts';
 import { LONG_WAIT_MS } from './long-waits.ts';
+import { Reader, typed } from './test-reader.ts';
 
 const PLUG: Act = { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } };
-const typed = (line: string): Act => ({ act: 'type', terminal: '1', text: `${line}\n` });
-
-/** Reads each step for a few seconds, and then lets the story go on, as the page does. */
-class Reader extends TestHost {
-  constructor({ isOn = true, isBrisk = false } = {}) {
-    super({ seed: 1, workers: 2 });
-    this.send({ type: 'freePlay', isOn, isBrisk });
-    this.act({ act: 'apply', text: web });
-    this.send({ type: 'runUntilIdle' });
-    this.pass();
-  }
-
-  get countdown(): Countdown | undefined {
-    return this.frame.playback.countdown;
-  }
-
-  get step(): string | undefined {
-    return this.beats[this.told?.beat ?? -1]?.fact.say;
-  }
-
-  /** What the present story keeps of the one before, as the page has it. */
-  get keeps(): Kept | undefined {
-    return this.said.flatMap((one) => (one.type === 'story' && one.id === this.told?.story ? one : [])).at(-1)?.keeps;
-  }
-
-  act(input: Act): this {
-    this.send({ type: 'input', id: 0, input, still: false });
-    return this;
-  }
-
-  /** Until a countdown begins or the story ends. */
-  readOn(): this {
-    for (let steps = 0; steps < 40; steps++) {
-      this.pass(5_000);
-      if (this.countdown !== undefined || (this.told?.isShown && this.told.beat === this.beats.length - 1)) break;
-      this.send({ type: 'beat', to: 'onward' });
-    }
-    return this;
-  }
-
-  /** How far the clock goes in so much real time. */
-  runFor(realMs: number): number {
-    const { now } = this;
-    this.send({ type: 'beat', to: 'onward' });
-    this.pass(realMs);
-    return this.now - now;
-  }
-}
 
 it.each([false, true])('the five minutes before an eviction pass in real time; results first: %s', (isBrisk) => {
   const reader = new Reader({ isBrisk }).act(PLUG).readOn();
@@ -193,6 +141,18 @@ it('a read keeps the steps of a story that is over, and a change keeps nothing',
   reader.act(PLUG).pass(5_000);
   reader.act(typed('kubectl get pods; kubectl scale deployment web --replicas=5')).pass(1_000);
   expect([reader.keeps, reader.told?.beat]).toEqual([undefined, 0]);
+});
+
+it('a saved file has no step, and leaves the story as a read does', () => {
+  const reader = new Reader();
+  const save = (path: string): unknown[] => {
+    reader.act({ act: 'saveFile', path, text: 'Hello' }).pass(1_000);
+    return [reader.keeps, reader.told?.beat];
+  };
+  expect([save('one.txt'), save('two.txt'), reader.beats]).toEqual([['steps', -1], ['steps', -1], []]);
+  reader.act(typed('docker stop kind-worker')).pass(5_000);
+  expect(save('three.txt')).toEqual(['sentence', -1]);
+  expect(reader.readOn().countdown?.say).toBe('pods-given-up');
 });
 
 it('a command that waits still ends at once', () => {

@@ -186,6 +186,16 @@ it('says that an app keeps restarting only from the second restart on', () => {
   expect(symptom()).toEqual({ say: 'app-restarts', app: 'web' });
 });
 
+it('marks the repair of a bad rollout as a rollback', () => {
+  const cluster = running(deployment({ containers: [{ name: 'main', image: 'nginx:1.27' }] }));
+  cluster.run('kubectl set image deployment/web main=nginx:1.72');
+  cluster.advance(30_000);
+  expect(cluster.diagnose()[0]?.repair).toMatchObject({
+    command: 'kubectl rollout undo deployment/web',
+    isRollback: true,
+  });
+});
+
 it('says that there is no cluster after it has been deleted', () => {
   const cluster = createCluster({ seed: 1 });
   cluster.run('kind delete cluster');
