@@ -128,8 +128,9 @@ it.each(fc.sample(fc.noBias(anyCure), { seed: SEED, numRuns: bySuite({ ci: 2, lo
       cluster.run(`kubectl exec ${pod().metadata.name} -- sh -c '${command}'`);
       cluster.runUntil(() => status()?.restartCount === restarts && status()?.ready === true, 120_000);
       expect(status()).toMatchObject({ restartCount: restarts, ready: true });
-      // Only a probe that passes shows the cure.
-      cluster.advance(periodSeconds * 1_000);
+      // After several restarts, the cure shows only when the container has outlasted its previous run.
+      const { startedAt = '', finishedAt = '' } = status()?.lastState?.terminated ?? {};
+      if (restarts > 1) cluster.advance(Date.parse(finishedAt) - Date.parse(startedAt) + 30_000);
       for (let look = 0; look < 5; look++) {
         cluster.advance(3_000);
         const symptoms = cluster.diagnosis().findings.flatMap((finding) => finding.symptoms.map(({ fact }) => fact));
