@@ -10,7 +10,7 @@ loadAllParts();
 
 const ref = { kind: 'Deployment', namespace: 'default', name: 'web' };
 
-function follow(student: TestHost, teacher: TestHost, earlier?: readonly { since: number }[]): void {
+function lead(student: TestHost, teacher: TestHost, earlier?: readonly { since: number }[]): void {
   const story = teacher.said.filter((one) => one.type === 'story').findLast(({ id }) => id === teacher.told?.story);
   const told = story &&
     teacher.told && { ...teacher.told, since: story.since, telling: story.telling, keeps: story.keeps, earlier };
@@ -23,6 +23,10 @@ function follow(student: TestHost, teacher: TestHost, earlier?: readonly { since
   student.send({ type: 'oneByOne', isOn: false });
   student.send({ type: 'speed', speed: 'story' });
   student.pass();
+}
+
+function follow(student: TestHost, teacher: TestHost): void {
+  lead(student, teacher);
   const seen = (host: TestHost) => [host.now, host.ask({ ask: 'digest' }), host.beats[host.told?.beat ?? -1]?.fact];
   expect(seen(student)).toEqual(seen(teacher));
   expect(student.frame.playback.led).toBe('exactly');
@@ -72,7 +76,7 @@ it('a follower has the steps that a read keeps, also if it comes after the read'
   follow(early, teacher);
   teacher.act(typed('kubectl get pods')).pass(1_000);
   for (const student of [early, late]) {
-    follow(student, teacher, [{ since }]);
+    lead(student, teacher, [{ since }]);
     expect(storiesOf(student).at(-1)).toMatchObject({ id: student.told?.story, keeps: 'sentence' });
     expect(stepsOf(student, since).filter((say) => say === step)).toEqual([step]);
   }
