@@ -20,6 +20,7 @@ import { listenersOf } from './listeners.ts';
 import { MachineViews } from './machine-views.ts';
 import { narrate } from './narrate/index.ts';
 import { refusedObjects } from './refused-objects.ts';
+import { registryView } from './registry-view.ts';
 
 /** Virtual time between two health checks; ten times as much in large clusters. */
 const LOOK_MS = 250;
@@ -184,6 +185,7 @@ export class FrameBuilder {
     const { kernel } = this;
     const users = usersSince(full ? kernel.now : this.takenAt);
     const refused = refusedObjects(kernel);
+    const registry = registryView(kernel);
     const frame: Frame = {
       now: kernel.now,
       full,
@@ -203,6 +205,7 @@ export class FrameBuilder {
       ...this.health(full, marks.length > 0),
       ...this.listeners(full, objects),
       ...(refused.length > 0 && { refused }),
+      ...(registry && { registry }),
       ...(users && { users }),
     };
     this.takenAt = kernel.now;

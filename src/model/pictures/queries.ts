@@ -1,5 +1,6 @@
 /** What the pictures of ideas ask the engine, as functions from the question to the answer. Both are plain JSON. */
 
+import type { OwnImage } from '../views/registry.ts';
 import type { Access, Holder, Identity, Resource, Rights } from './access.ts';
 import type { ContainerContents, ContainerName, ContainerRun, ContentsQuestion, WrittenFiles } from './containers.ts';
 import type { LoadHistory, LoadQuestion, PodLoad, Strain } from './load.ts';
@@ -79,6 +80,8 @@ export interface PictureQueries {
   }): Readonly<Record<string, string | undefined>>;
   /** The ports on which a pod takes connections. Those of `also` are tried first, because some programs take any. */
   openPorts(about: { readonly pod: string; readonly also: readonly number[] }): readonly number[];
+  /** Where the user's own images are, in the order of their names. */
+  ownImages(about: object): readonly OwnImage[];
   /** Whether a server in the pod has been started, and does not listen yet. */
   isLoading(about: { readonly pod: string }): boolean;
   proxyRules(about: ProxyQuestion): readonly RouteRule[];

@@ -1,6 +1,7 @@
 import type { Pod } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { ComponentView } from '../views/components.ts';
+import type { RegistryView } from '../views/registry.ts';
 import type { UsersView } from '../views/users.ts';
 import type { ActiveFault } from './faults.ts';
 import type { Caption, MachineView, Mark, MessageView } from './frame.ts';
@@ -11,6 +12,8 @@ export interface ClusterState {
   readonly etcdRevision: number;
   readonly faults: readonly ActiveFault[];
   readonly users: readonly UsersView[];
+  /** Absent while the user has no image of their own. */
+  readonly registry?: RegistryView;
   /** What people have done so far, oldest first. */
   readonly marks: readonly Mark[];
   /** What has just happened, oldest first. */

@@ -2,6 +2,7 @@ import type { Fact, HealthName, MessageFact } from '../../words/facts.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { Address } from '../machines/address.ts';
 import type { ComponentView } from '../views/components.ts';
+import type { RegistryView } from '../views/registry.ts';
 import type { UsersView } from '../views/users.ts';
 import type { ActiveFault } from './faults.ts';
 import type { MachineRole } from './options.ts';
@@ -42,6 +43,8 @@ export interface Frame {
   readonly refused?: readonly string[];
   /** What the pods behind the user's Services listen on; absent when it has not changed, and in a full frame when there are none. */
   readonly listeners?: readonly Listener[];
+  /** Absent while the user has no image of their own. */
+  readonly registry?: RegistryView;
   /** All users that send or have sent requests; absent when there never were any. */
   readonly users?: readonly UsersView[];
 }

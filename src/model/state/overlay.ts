@@ -4,12 +4,13 @@ type Lookups = Omit<ClusterState, 'podsBy'>;
 
 /** A state that answers some questions differently. It has no `podsBy`, because that index would know nothing of them. */
 export function overlay(state: ClusterState, changes: Partial<Lookups>): ClusterState {
-  const { now, etcdRevision, faults, users, marks, captions } = state;
+  const { now, etcdRevision, faults, users, registry, marks, captions } = state;
   return {
     now,
     etcdRevision,
     faults,
     users,
+    registry,
     marks,
     captions,
     object: (key) => state.object(key),

@@ -12,7 +12,7 @@ export type Selection =
   /** A computer that has no Node object (the laptop, a hosted control plane). */
   | { readonly type: 'machine'; readonly name: string }
   | { readonly type: 'message'; readonly id: number }
-  /** A part that this cluster does not have, such as `cloud-controller-manager`. Saved runs contain the name `ghost`. */
+  /** A part that this cluster does not have, such as `cloud-controller-manager`, or the `users` or the `registry` outside it. Saved runs contain the name `ghost`. */
   | { readonly type: 'ghost'; readonly component: string };
 
 /** The two ends of a line on the diagram, as machines and addresses. */

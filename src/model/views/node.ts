@@ -21,11 +21,19 @@ export interface ContainerdView {
   readonly sandboxes: number;
   readonly containers: number;
   readonly running: number;
-  /** `quarter`: how many quarters of the image have arrived; -1 before the first bytes. */
-  readonly pulls: readonly { readonly image: string; readonly quarter: number }[];
+  readonly pulls: readonly RuntimePull[];
   /** The node's pod range, or `not ready`. */
   readonly network: string;
   readonly memoryUsedBytes: number;
+}
+
+export interface RuntimePull {
+  readonly image: string;
+  /** How many quarters of the image have arrived; -1 before the first bytes. */
+  readonly quarter: number;
+  /** For an image that the user has pushed: the virtual times between which the next quarter arrives. */
+  readonly from?: number;
+  readonly until?: number;
 }
 
 export interface CniView {

@@ -77,6 +77,7 @@ export class Mirror implements ClusterState {
   /** What works now. */
   health: readonly HealthLine[] = [];
   refused: Frame['refused'];
+  registry: Frame['registry'];
   /** Who asks the apps for something, and what became of it. Topic `users`. */
   users: readonly UsersView[] = [];
   /** Faults that start later. Topic `faults`. */
@@ -212,6 +213,7 @@ export class Mirror implements ClusterState {
     this.#podCounter.sample(frame.now);
     this.#putHistory(frame, place, record);
     this.inFlight = frame.inFlight;
+    this.registry = frame.registry;
     // Another branch gives the same ids to other faults.
     if (frame.full || !sameFaults(this.faults, frame.faults) || !sameFaults(this.planned, frame.planned)) {
       this.faults = frame.faults;

@@ -81,6 +81,7 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     name: 'kubectl',
   },
   user: { name: NAMES.user },
+  registry: { name: NAMES.registry },
   users: { name: NAMES.users },
 };
 

@@ -23,6 +23,7 @@ import { addNodes } from './drawing/nodes.ts';
 import { addOwnerLines } from './drawing/owners.ts';
 import { addPipes } from './drawing/pipes.ts';
 import { addPods, placePods } from './drawing/pods.ts';
+import { addRegistry } from './drawing/registry.ts';
 import { addRemarks } from './drawing/remarks.ts';
 import { addRules } from './drawing/rules.ts';
 import type { MapDrawing } from './drawing/shared.ts';
@@ -98,6 +99,7 @@ function addParts(map: MapDrawing, strip: ChainList | undefined): void {
   if (contents.parts.has('capacity')) addCapacity(map);
   addAgents(map);
   if (layout.plane) addWires(map, layout.plane);
+  addRegistry(map);
   addUsers(map);
   const corner = addFiles(map, addAlerts(map));
   addRemarks(map);

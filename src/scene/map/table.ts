@@ -12,6 +12,7 @@ import type { Contents, ShownRow } from './contents/index.ts';
 import { columnLabel } from './contents/node-notes.ts';
 import { statusOf, titleOf } from './contents/notes.ts';
 import { countOf, type ShownPod } from './contents/pod-looks.ts';
+import { type Registry, spokenPull, spokenTags } from './contents/registry.ts';
 import { SHARED, TEXT } from './text.ts';
 
 const MOST_LISTED = 6;
@@ -26,7 +27,7 @@ export function tableOf<C extends Column>(
   contents: Contents,
   { columns, podsByColumn }: Columns<C>,
 ): SceneTable {
-  const { calls, failures, system } = contents;
+  const { calls, failures, system, registry } = contents;
   const rows = system ? [...contents.rows, system] : contents.rows;
   const cellsOf = (row: ShownRow): string[] => {
     const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
@@ -49,8 +50,21 @@ export function tableOf<C extends Column>(
       ...columns.map((column) => columnLabel(state, contents, column)),
       TEXT.table.noNode,
     ],
-    rows: rows.map((row) => ({ id: row.id, cells: cellsOf(row) })),
+    rows: [
+      ...rows.map((row) => ({ id: row.id, cells: cellsOf(row) })),
+      ...(registry ? [registryRow(registry, columns)] : []),
+    ],
   };
+}
+
+function registryRow(registry: Registry, columns: readonly Column[]): SceneTable['rows'][number] {
+  const pullsIn = ({ nodes }: Column): string =>
+    registry.pulls
+      .filter(({ node }) => nodes.includes(node))
+      .slice(0, MOST_LISTED)
+      .map(spokenPull)
+      .join('; ');
+  return { id: 'registry', cells: [TEXT.registry.title, spokenTags(registry), '', ...columns.map(pullsIn), ''] };
 }
 
 function podsText(pods: readonly ShownPod[]): string {

@@ -79,8 +79,10 @@ export function pullTimer(state: ContainerdState, key: string, env: Env): Effect
     const result = known || base ? { image } : { image, note: noteOf(pull.image) };
     return [...end(state, key, pull, result), ...statusEffects(state)];
   }
-  state.pulls.set(key, extended(pull, { quarter }));
-  const next = timer(`pull/${key}`, total / BYTES_PER_MS / QUARTERS, { periodic: false });
+  const quarterMs = total / BYTES_PER_MS / QUARTERS;
+  const forDisplay = { from: env.now, until: env.now + quarterMs };
+  state.pulls.set(key, extended(pull, { quarter, ...(built && { forDisplay }) }));
+  const next = timer(`pull/${key}`, quarterMs, { periodic: false });
   if (quarter === 0) return [next];
   const progress: PullProgress = {
     type: 'pullProgress',

@@ -180,6 +180,8 @@ export interface Pull {
   readonly bytes?: number;
   /** Quarters downloaded; -1 while the registry is asked. */
   readonly quarter: number;
+  /** When the next quarter of a pushed image began to arrive, and when it will be there. */
+  readonly forDisplay?: { readonly from: number; readonly until: number };
 }
 
 /** Fifty lines of a container's log. */

@@ -335,7 +335,9 @@ export function view(state: ContainerdState): ContainerdView {
     sandboxes: state.sandboxes.size,
     containers: state.containers.size,
     running,
-    pulls: [...state.pulls.values()].slice(0, VIEW_MAX).map(({ image, quarter }) => ({ image, quarter })),
+    pulls: [...state.pulls.values()]
+      .slice(0, VIEW_MAX)
+      .map(({ image, quarter, forDisplay }) => ({ image, quarter, ...forDisplay })),
     network: state.podSubnet === '' ? 'not ready' : state.podSubnet,
     memoryUsedBytes: state.memoryUsedBytes,
   };

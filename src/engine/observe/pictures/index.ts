@@ -18,6 +18,7 @@ import type { Inspected } from './inspected.ts';
 import { jobRuns } from './job-runs.ts';
 import { loadHistory } from './load-history.ts';
 import { isLoading, openPorts, proxyRules } from './network.ts';
+import { ownImages } from './own-images.ts';
 import { podLives } from './pod-lives.ts';
 import { reach } from './reach.ts';
 import { pastRequests } from './requests.ts';
@@ -60,6 +61,7 @@ const ANSWERS: {
   shutdowns,
   storedValues,
   openPorts,
+  ownImages,
   isLoading,
   proxyRules,
   requests: pastRequests,

@@ -10,6 +10,7 @@ export const ICONS = {
   cloud: 'M6 15.5a3.6 3.6 0 0 1-.8-7.1 5 5 0 0 1 9.6 0 3.6 3.6 0 0 1-.8 7.1z',
   kubelet: 'M2 10h3.5L8 4l4 12 2.5-6H18',
   containerd: 'M10 2.5 17 6v8l-7 3.5L3 14V6zM3 6l7 4 7-4m-7 4v7.5',
+  registry: 'M2.5 3.5h15v4h-15zM4 7.5v9h12v-9M8 11h4',
   cni: 'M8 3h4v4H8zM2.5 13h4v4h-4zm11 0h4v4h-4zM10 7v3m-5.5 3v-3h11v3',
   filter: 'M3 3.5h14l-5 6.5v5l-4 2v-7z',
   balancer: 'M10 2.5V9m0 0v8m0-8L3.5 13v4M10 9l6.5 4v4',

@@ -28,6 +28,7 @@ import { type Plane, planeOf } from './plane.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { presentedRow } from './presented-rules.ts';
 import { type RegisteredNodes, registeredNodes } from './registered.ts';
+import { type Registry, registryOf } from './registry.ts';
 import { hasPods, homesIn, type Row, rowsOf, rowWith } from './rows.ts';
 import { upgradeTargetOf } from './versions.ts';
 import { Waits } from './waits.ts';
@@ -67,6 +68,7 @@ export interface Contents {
   readonly upgradeTarget?: string;
   readonly plane?: Plane;
   readonly agents: readonly string[];
+  readonly registry?: Registry;
   readonly calls: readonly Call[];
   /** The objects that affect no row. */
   readonly shelf: readonly Chip[];
@@ -230,6 +232,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
         )
       : undefined,
     agents,
+    registry: parts.has('causes') ? registryOf(state, shownRows) : undefined,
     calls: alone ? [] : calls,
     shelf: sheet.choice('shelf') === 'hidden' ? [] : shelfOf(sheet, parts, others, shownRows),
     service,

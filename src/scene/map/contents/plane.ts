@@ -61,7 +61,7 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const isAskedFor =
     parts.has('absent') ||
     (isEmpty && parts.has('system') && (includes(focus, 'extras') || includes(focus, 'creation'))) ||
-    (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
+    (focus.selection?.type === 'ghost' && !['users', 'registry'].includes(focus.selection.component));
   const hasManager = parts.has('cloud') && (isAskedFor || replicasOf(state, CLOUD_CONTROLLER).length > 0);
   const [balancer] = replicasOf(state, 'load-balancer');
   const member = (component: Component): Member =>

@@ -18,6 +18,7 @@ import { TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { outageOf } from './components.ts';
 import { isCutOff } from './node-rules.ts';
+import { shareOfOwnPull } from './registry.ts';
 
 export interface Wait {
   readonly words: string;
@@ -126,8 +127,10 @@ export class Waits {
       const wait = this.#until('stop', killAt, graceMs);
       return state.now - (killAt - graceMs) > LINGERS_AFTER_MS ? wait : { ...wait, words: 'Terminating', short: '' };
     }
-    const pull = kubelet.pulls.find((one) => one.pod === key && one.totalBytes > 0);
-    if (pull) return { words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
+    const pull = kubelet.pulls.find((one) => one.pod === key);
+    const ownShare = pull && look !== 'failed' ? shareOfOwnPull(state, spec.nodeName, pull) : undefined;
+    if (ownShare !== undefined) return { words: TEXT.waits.image, short: '', share: ownShare };
+    if (pull?.totalBytes) return { words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
     if (look === 'crash-loop' || look === 'failed') return this.#backOff(key, spec.nodeName);
     const probe = kubelet.probes.find((one) => one.pod === key && one.type !== 'liveness' && one.result !== 'success');
     return probe && this.#nextProbe(pod, probe);

@@ -9,6 +9,7 @@ import { text } from '../../kit/sheet/type.ts';
 import { FINE } from '../../kit/sheet/units.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
+import { hasFailed } from '../contents/registry.ts';
 import { agentName, agentRow, hasCards, type PlacedAgent } from '../layout/agents.ts';
 import type { Layout, PlacedColumn } from '../layout/index.ts';
 import { widthOf } from '../measures.ts';
@@ -72,7 +73,8 @@ export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent
   // The network plugin is no daemon. It is out of action while it lacks its configuration.
   const lacksNetwork = viewOf(state.component(`containerd@${node}`), 'containerd')?.network === 'not ready';
   if (!state.machine(node)?.running.includes(agent) || (agent === 'cni' && lacksNetwork)) return 'down';
-  return contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
+  const pulls = agent === 'containerd' && contents.registry?.pulls.some((one) => one.node === node && !hasFailed(one));
+  return pulls || contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
 }
 
 function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
@@ -102,6 +104,6 @@ function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
     label: `${name}, ${runs ? SHARED.running : SHARED.down}`,
     selects: { type: 'component', address },
     opens: `node/${node}`,
-    isActive: mode === 'acting',
+    isActive: mode === 'acting' && map.contents.roles.agentActs(address, sheet.focus),
   });
 }

@@ -19,6 +19,8 @@ export interface AgentsLayout {
   /** Counted from `y`: the line that leads to the API server, and the top of the row below it. */
   readonly busY: number;
   readonly rowY: number;
+  /** The free height below that row. */
+  readonly below: number;
   readonly form: Form;
 }
 
@@ -111,7 +113,7 @@ export function agentsLayoutOf(
   // Icons take the height of cards where they can, which keeps the line to the API server straight.
   const air = form !== 'tall' && !isLow && hasBus ? HEIGHTS.tall + BELOW.tall - own : 0;
   const height = bus + (names.length > 0 ? own + air : 0);
-  return { y: 0, height, busY: bus / 2 - px(4), rowY: bus + 0.6 * air, form };
+  return { y: 0, height, busY: bus / 2 - px(4), rowY: bus + 0.6 * air, below: BELOW[form], form };
 }
 
 /** Places the agents of the node that has this area. They share its spare width equally. */

@@ -24,6 +24,8 @@ export interface Top {
   readonly entrances: readonly Placed<Chip>[];
   /** For what is broken, and for the chain of steps. */
   readonly corner: Rect;
+  /** The registry's card, at the right end. */
+  readonly registry?: Rect;
   readonly readings: readonly Placed<Remark>[];
 }
 
@@ -50,6 +52,7 @@ const WORDS = 210;
 const LEAST_CAPTION = 250;
 const LANE = 12;
 const STREET_LANE = 44;
+const REGISTRY = { icon: 46, least: 200, tall: 290, flat: 380, height: 64 };
 const LEAST_CORNER = 300;
 const MOST_STREET_ROWS = 3;
 
@@ -109,7 +112,10 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const { columns, isLow } = given;
   const readings = readingsIn(contents, whole);
   const top = readings.length > 0 ? LINE + 12 : topMargin(isLow);
-  const room = rect(whole.x, top, whole.width, whole.height - top);
+  const strip = rect(whole.x, top, whole.width, whole.height - top);
+  // The users make way only as far as the smallest card needs it.
+  const kept = contents.registry ? registryWidthIn(strip) + GAP : 0;
+  const room = { ...strip, width: strip.width - kept };
   const nodes = { x: columns[0]?.area.x ?? room.x, end: right(columns.at(-1)?.area ?? room) };
   const middle = (nodes.x + nodes.end) / 2;
   const entered = [given.annex ?? [], columns]
@@ -158,9 +164,23 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const line = rect(Math.max(room.x, x - 40), chipY, 0, RECORD);
   const entrances = entrancesAt(contents, exit.x, { ...line, width: right(room) - line.x });
   const taken = users ? [users.area, ...entrances.map(({ area }) => area)] : [];
-  const spans = spansBeside(taken, { ...room, height: room.height - LANE });
+  const registry = contents.registry && registryIn(strip, taken);
+  const end = registry ? registry.x - GAP : right(room);
+  const spans = spansBeside(taken, { ...room, width: end - room.x, height: room.height - LANE });
   const corner = spans.reduce((one, other) => (other.width > one.width ? other : one));
-  return { users, exit, laneY, landings, entrances, corner, readings };
+  return { users, exit, laneY, landings, entrances, corner, registry, readings };
+}
+
+const registryWidthIn = ({ width }: Rect): number =>
+  width >= PEOPLE_WIDTH + WORDS + 2 * REGISTRY.least ? REGISTRY.least : REGISTRY.icon;
+
+/** It takes no height of its own, so that nothing below it moves when it appears. */
+function registryIn(strip: Rect, taken: readonly Rect[]): Rect {
+  const free = right(strip) - Math.max(strip.x, ...taken.map((one) => right(one) + GAP));
+  const isTall = strip.height - LANE >= 2 * LINE;
+  const width = free < REGISTRY.least - 1 ? REGISTRY.icon : Math.min(free, isTall ? REGISTRY.tall : REGISTRY.flat);
+  const height = isTall && width > REGISTRY.icon ? Math.min(REGISTRY.height, strip.height - LANE) : RECORD;
+  return rect(right(strip) - width, strip.y + Math.min(GAP, (strip.height - LANE - height) / 2), width, height);
 }
 
 /** The free parts of a room to the left and to the right of some things. */

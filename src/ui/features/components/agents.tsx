@@ -1,24 +1,37 @@
+import { lazy } from 'react';
 import type { RunningComponent } from '../../../model/cluster.ts';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { bytesText } from '../../kit/quantity.ts';
+import { useSlowMirror } from '../../session/use-slow.ts';
 import { spaced } from '../panel/numbers.ts';
 import { ComponentLink, Facts, Folded, Section, Sure } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import styles from './component.module.css';
 
+const OwnImages = lazy(() => import('./OwnImages.tsx').then((module) => ({ default: module.OwnImages })));
+
 export function Containerd({ process }: { readonly process: RunningComponent<'containerd'> }) {
   const { sandboxes, containers, running, network, memoryUsedBytes } = process.view;
+  const hasOwnImages = useSlowMirror('frame', ({ registry }) => registry !== undefined);
   return (
-    <Section title={TEXT.status}>
-      <Facts
-        rows={[
-          [TEXT.sandboxes, spaced(sandboxes)],
-          [TEXT.containers, spaced(containers)],
-          [TEXT.containersRunning, spaced(running)],
-          [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
-          [TEXT.network, network],
-        ]}
-      />
-    </Section>
+    <>
+      {hasOwnImages && (
+        <Boundary>
+          <OwnImages node={process.host} />
+        </Boundary>
+      )}
+      <Section title={TEXT.status}>
+        <Facts
+          rows={[
+            [TEXT.sandboxes, spaced(sandboxes)],
+            [TEXT.containers, spaced(containers)],
+            [TEXT.containersRunning, spaced(running)],
+            [TEXT.memoryUsed, bytesText(memoryUsedBytes)],
+            [TEXT.network, network],
+          ]}
+        />
+      </Section>
+    </>
   );
 }
 

@@ -12,6 +12,9 @@ import { ObjectPanel } from './ObjectPanel.tsx';
 import { Overview } from './Overview.tsx';
 
 const UsersPanel = lazy(() => import('../requests/UsersPanel.tsx').then((module) => ({ default: module.UsersPanel })));
+const RegistryPanel = lazy(() =>
+  import('../components/OwnImages.tsx').then((module) => ({ default: module.RegistryPanel })),
+);
 
 /** What is selected (`useView((state) => state.selection)`): right column, or a sheet on a phone. */
 export function Inspector() {
@@ -41,11 +44,7 @@ function Panel({ selection }: { readonly selection: Selection | null }) {
     case 'message':
       return <MessagePanel id={selection.id} />;
     case 'ghost':
-      if (selection.component !== 'users') return <AbsentPanel component={selection.component} />;
-      return (
-        <Boundary>
-          <UsersPanel />
-        </Boundary>
-      );
+      if (!['users', 'registry'].includes(selection.component)) return <AbsentPanel component={selection.component} />;
+      return <Boundary>{selection.component === 'users' ? <UsersPanel /> : <RegistryPanel />}</Boundary>;
   }
 }
