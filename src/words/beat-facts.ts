@@ -87,7 +87,8 @@ export interface PodFacts {
   /** `short`: the resource that there is too little of. */
   'pods-unplaced': { pods: number; short?: string } & Whose;
   /** `why`: for pods that have just come to these nodes, or because it could not be had before. */
-  'images-fetched': { nodes: readonly string[]; images: readonly string[]; why?: 'new' | 'again' };
+  'images-fetched': { nodes: readonly string[]; images: readonly string[]; why?: 'new' | 'again' | 'present' | 'own' };
+  'image-moved': { image: string; to: 'laptop' | 'registry' | 'nodes' };
   'containers-started': { pods: number; nodes: readonly string[]; isAddressed: boolean; wasFetched: boolean } & Whose;
   /** `updated`: ready pods of the new version, while there are old ones too. */
   'pods-ready': {

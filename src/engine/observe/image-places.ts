@@ -1,26 +1,37 @@
-/** Where an image is, for the diagnosis and the details. */
+/** Where an image is, for stories, the diagnosis and the details. */
 import type { ImagePlaces } from '../../model/views/registry.ts';
 import { parseImageReference } from '../components/runtime/image-reference.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { NamedImage } from '../os/cri/built-image.ts';
+import { IMAGES, type NamedImage } from '../os/cri/built-image.ts';
 import { REGISTRIES, type Registries } from '../os/cri/registries.ts';
-import { IMAGES } from '../programs/docker/local-images.ts';
 import { laptopNote } from './registry-view.ts';
 
-/** Takes a name as a pod has it, such as `hello:1`. */
-export function placesOfImage(kernel: Kernel, image: string): ImagePlaces {
+const NONE: readonly NamedImage[] = [];
+
+export const laptopImages = (kernel: Kernel): readonly NamedImage[] =>
+  (laptopNote(kernel, IMAGES) as readonly NamedImage[] | undefined) ?? NONE;
+
+export const pushedImages = (kernel: Kernel): readonly NamedImage[] =>
+  (laptopNote(kernel, REGISTRIES) as Registries | undefined)?.pushed ?? NONE;
+
+/** Takes a name as a pod has it, such as `hello:1`. By default it looks on all machines. */
+export function placesOfImage(
+  kernel: Kernel,
+  image: string,
+  machines: Iterable<string> = kernel.machines.keys(),
+): ImagePlaces {
   const parsed = parseImageReference(image);
   const name = parsed.ok ? parsed.name : '';
-  const idIn = (images: unknown = []): string | undefined =>
-    (images as readonly NamedImage[]).find(({ names }) => names.includes(name))?.id;
-  const nodes = [...kernel.machines.keys()].flatMap((node) => {
+  const idIn = (images: readonly NamedImage[]): string | undefined =>
+    images.find(({ names }) => names.includes(name))?.id;
+  const nodes = [...machines].flatMap((node) => {
     const id = kernel.state<ContainerdState>(`containerd@${node}`)?.images.get(name)?.id;
     return id === undefined ? [] : [[node, id] as const];
   });
   return {
-    laptop: idIn(laptopNote(kernel, IMAGES)),
-    registry: idIn((laptopNote(kernel, REGISTRIES) as Registries | undefined)?.pushed),
+    laptop: idIn(laptopImages(kernel)),
+    registry: idIn(pushedImages(kernel)),
     nodes: Object.fromEntries(nodes),
   };
 }

@@ -2,18 +2,14 @@ import { shortName } from '../../../model/apps/named-images.ts';
 import type { OwnImage } from '../../../model/views/registry.ts';
 import { repositoryOf } from '../../components/runtime/image-reference.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
-import type { NamedImage } from '../../os/cri/built-image.ts';
-import { IMAGES } from '../../programs/docker/local-images.ts';
-import { placesOfImage } from '../image-places.ts';
-import { laptopNote, registryView } from '../registry-view.ts';
+import { laptopImages, placesOfImage } from '../image-places.ts';
+import { registryView } from '../registry-view.ts';
 import type { Inspected } from './inspected.ts';
 
 /** Each tag of the user's repositories that is anywhere, in the order of their names. */
 export function ownImages({ kernel }: Inspected): OwnImage[] {
   const { pushed = [], repositories = [] } = registryView(kernel) ?? {};
-  const onLaptop = ((laptopNote(kernel, IMAGES) ?? []) as readonly NamedImage[]).flatMap(({ names, content }) =>
-    names.filter((name) => name !== content),
-  );
+  const onLaptop = laptopImages(kernel).flatMap(({ names, content }) => names.filter((name) => name !== content));
   const onNodes = [...kernel.machines.keys()].flatMap((node) => {
     const { images, contents = {} } = kernel.state<ContainerdState>(`containerd@${node}`) ?? {};
     return [...(images?.entries() ?? [])].flatMap(([name, { id }]) => (contents[id] ? name : []));

@@ -12,7 +12,7 @@ import { CHECKS, disagreements } from '../../testing/story-agreement.ts';
 const UNTOLD = `
   nothing-changed evictions-begin only-retries schedule-held autoscaler-measures autoscaler-holds autoscaler-capped
   claim-grown claim-lost volume-retained disk-held pod-displaced etcd-data-changed kubeadm-phase nodes-joined parts-ended
-  cut-off message-told address-from-pool gateway-stuck files-updated`;
+  cut-off message-told address-from-pool gateway-stuck files-updated image-moved`;
 
 const ALL = [...Object.values(STORIES), ...RARE_STORIES];
 const TRIED = sampleInCi(ALL, 6);

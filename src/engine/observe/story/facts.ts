@@ -319,8 +319,8 @@ function tolerationOf(evicted: readonly Happening[], scene: StoryContext): { sec
   return other === undefined && ms > 0 && Number.isFinite(ms) ? { seconds: ms / 1000 } : {};
 }
 
-const whyFetched = (asked: readonly Happening[], scene: StoryContext): 'again' | undefined =>
-  asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : undefined;
+const whyFetched = (asked: readonly Happening[], scene: StoryContext): 'again' | 'present' | 'own' | undefined =>
+  asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : scene.images.kindOf(asked);
 
 // --- what a group has in common --------------------------------------------------------------------------------------
 

@@ -156,6 +156,8 @@ export class Lookahead {
   follow(message: Message, happenings: readonly Happening[]): boolean {
     if (message.body.type === 'machineNews' && message.body.isNewData) this.scene.readStore();
     for (const happening of happenings) this.hear(happening);
+    const move = this.leadsToAnswer ? this.scene.images.moveIn(message) : undefined;
+    if (move !== undefined) this.hear(move);
     if (this.telling === 'messages' && isFlight(message)) {
       this.teller.tellMessage(message);
       this.hasNews();
@@ -183,6 +185,7 @@ export class Lookahead {
     const { write, isRoutine } = happening;
     if (write) this.scene.record(write);
     if (!isRoutine) this.scene.effects.note(happening);
+    this.scene.images.note(happening, this.leadsToAnswer);
     if (this.oldFailures) this.oldFailures.hear(happening);
     else if (!isRoutine) this.take(happening);
     const update = this.mountedFiles?.updateIn(happening);

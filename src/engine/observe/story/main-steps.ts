@@ -20,7 +20,6 @@ const TOPICS: Readonly<Partial<Record<What, Topic>>> = {
   'pod-done': 'done',
   'pod-ending': 'leaving',
   'pod-gone': 'gone',
-  'image-asked': 'containers',
   'image-fails': 'image',
   'address-given': 'containers',
   'container-started': 'containers',
@@ -79,6 +78,8 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
       if (grouper.latestOf(['made', 'containers', 'ready']) === 'ready')
         grouper.close(['made', 'placed', 'containers']);
       return 'made';
+    case 'image-asked':
+      return scene.images.kindOf([happening]) === 'own' ? 'fetching' : 'containers';
     case 'set-made':
     case 'set-scaled':
       if (what === 'set-made' && isFirstSet(happening, scene)) return 'sets';

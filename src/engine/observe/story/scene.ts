@@ -38,6 +38,7 @@ import { readyIn } from '../narrate/statuses.ts';
 import { refusedObjects } from '../refused-objects.ts';
 import { RunningCalls } from '../running-calls.ts';
 import { Effects, type HiddenWrites } from './effects.ts';
+import { Images } from './images.ts';
 import { PastObjects } from './past.ts';
 
 /** What a cluster can be asked while a story is made of it. */
@@ -85,6 +86,7 @@ export class StoryContext {
   private readonly askedAt = new Map<string, number>();
 
   readonly effects: Effects;
+  readonly images: Images;
   /** When a controller last changed an object, by its key. */
   readonly changedAt = new Map<string, number>();
   /** What a person has written in this story. */
@@ -114,6 +116,7 @@ export class StoryContext {
     this.moment = { at: kernel.now };
     this.store = store;
     this.effects = new Effects(kernel, () => store.users());
+    this.images = new Images(kernel);
     this.readStore();
     this.kernel = kernel;
     this.began = kernel.now;

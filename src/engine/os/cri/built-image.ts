@@ -49,6 +49,9 @@ export const mayBeBuilt = (layers: readonly Layer[], path: string): boolean =>
 /** What `docker build` has made, or the full name of an image of the catalogue. */
 export type ImageContent = BuiltImage | string;
 
+/** The laptop's note of the images that Docker has. */
+export const IMAGES = 'docker/images';
+
 /** An image as a store has it. */
 export interface NamedImage {
   /** `sha256:...` */

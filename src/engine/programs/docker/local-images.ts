@@ -1,12 +1,10 @@
 /** The images that Docker has on the laptop. */
 import { parseImageReference, repositoryOf } from '../../components/runtime/image-reference.ts';
-import type { NamedImage } from '../../os/cri/built-image.ts';
+import { IMAGES, type NamedImage } from '../../os/cri/built-image.ts';
 import { REGISTRIES, type Registries } from '../../os/cri/registries.ts';
 import { type Run, recall, remember } from '../laptop/program.ts';
 
 export type LocalImage = NamedImage;
-
-export const IMAGES = 'docker/images';
 
 /** Oldest first. */
 export function* localImages(): Run<readonly LocalImage[]> {

@@ -1,8 +1,8 @@
 /** Lets Docker's commands work on the images of a node, as they do after `eval $(minikube docker-env)`. */
 import type { NamedImage } from '../../os/cri/built-image.ts';
+import { IMAGES } from '../../os/cri/built-image.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import type { Io } from '../../os/shell/world.ts';
-import { IMAGES } from '../docker/local-images.ts';
 import type { Run } from '../laptop/program.ts';
 import { fail } from '../node-tools/tool.ts';
 import { currentCluster } from './cluster.ts';

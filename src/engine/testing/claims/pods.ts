@@ -1,4 +1,5 @@
 /** What steps say of pods, from their creation to their end. */
+import { placesOfImage } from '../../observe/image-places.ts';
 import type { ContainerStatus, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { PodFacts } from '../../../words/beat-facts.ts';
 import type { CniState } from '../../components/cni/state.ts';
@@ -36,6 +37,10 @@ export const PODS: Checks<PodFacts> = {
       areOn(nodes, pods),
       ['', images.filter((image) => !named.some((one) => image.includes(one.image ?? ' '))).join()],
     ];
+  },
+  'image-moved': ({ image, to }, { cluster }) => {
+    const places = placesOfImage(cluster.kernel, image);
+    return [[true, to === 'nodes' ? Object.keys(places.nodes).length > 0 : places[to] !== undefined]];
   },
   'containers-started': ({ pods, nodes }, { ownPods }) => [[true, pods <= ownPods.length], areOn(nodes, ownPods)],
   'pods-ready': ({ app, ready, set, updated, services }, seen) => [

@@ -129,7 +129,7 @@ export class Waits {
     }
     const pull = kubelet.pulls.find((one) => one.pod === key);
     const ownShare = pull && look !== 'failed' ? shareOfOwnPull(state, spec.nodeName, pull) : undefined;
-    if (ownShare !== undefined) return { words: TEXT.waits.image, short: '', share: ownShare };
+    if (ownShare !== undefined) return { words: TEXT.waits.image, short: TEXT.waits.imageShort, share: ownShare };
     if (pull?.totalBytes) return { words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
     if (look === 'crash-loop' || look === 'failed') return this.#backOff(key, spec.nodeName);
     const probe = kubelet.probes.find((one) => one.pod === key && one.type !== 'liveness' && one.result !== 'success');

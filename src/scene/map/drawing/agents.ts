@@ -73,8 +73,7 @@ export function agentMode({ sheet: { state, focus }, contents }: MapSheet, agent
   // The network plugin is no daemon. It is out of action while it lacks its configuration.
   const lacksNetwork = viewOf(state.component(`containerd@${node}`), 'containerd')?.network === 'not ready';
   if (!state.machine(node)?.running.includes(agent) || (agent === 'cni' && lacksNetwork)) return 'down';
-  const pulls = agent === 'containerd' && contents.registry?.pulls.some((one) => one.node === node && !hasFailed(one));
-  return pulls || contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
+  return contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
 }
 
 function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
@@ -82,6 +81,9 @@ function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
   const { id: agent, area, sign, title, caption } = placed;
   const address = `${agent}@${node}`;
   const mode = agentMode(map, agent, node);
+  const pulls =
+    agent === 'containerd' && map.contents.registry?.pulls.some((one) => one.node === node && !hasFailed(one));
+  const look = pulls && mode === 'idle' ? 'acting' : mode;
   const term = agent === 'cni' ? 'CNI' : agent;
   const name = SHARED.on(term, node);
   if (agent !== 'cni') addSwitch(sheet, { id: address, name, address }, placed.head);
@@ -89,8 +91,8 @@ function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
   const colour = mode === 'acting' && !hasCard ? BRAND : inkOn(mode);
   const style = { width: widthOf(placed.name, true, FINE), size: FINE, isBold: true, colour };
   const drawing = [
-    hasCard && card(area, mode),
-    sign && badge(centre(sign), ICONS[agent] as IconName, sign.width, mode),
+    hasCard && card(area, look),
+    sign && badge(centre(sign), ICONS[agent] as IconName, sign.width, look),
     title && text(title, placed.name, style),
   ];
   if (caption) sheet.add(`name/${address}`, text(caption, placed.name, style), { layer: 'control' });
@@ -104,6 +106,6 @@ function addAgent(map: MapDrawing, placed: PlacedAgent, node: string): void {
     label: `${name}, ${runs ? SHARED.running : SHARED.down}`,
     selects: { type: 'component', address },
     opens: `node/${node}`,
-    isActive: mode === 'acting' && map.contents.roles.agentActs(address, sheet.focus),
+    isActive: mode === 'acting',
   });
 }

@@ -1,13 +1,14 @@
 /** The registry's card, and a wire to each runtime that pulls from it. */
 
 import { BAD, BRAND, SOFT } from '../../kit/colours.ts';
-import { centre, type Point, pathOf, point, pointAt, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, type Point, pathOf, point, pointAt, type Rect, right } from '../../kit/geometry.ts';
 import { badge, card } from '../../kit/sheet/component-card.ts';
 import { type Drawing, disc } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { text } from '../../kit/sheet/type.ts';
 import { FINE, px } from '../../kit/sheet/units.ts';
 import { hasFailed, type Pull, type Registry, spokenPull, spokenTags } from '../contents/registry.ts';
+import { hasCards } from '../layout/agents.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { LINE, widthOf } from '../measures.ts';
 import { TEXT } from '../text.ts';
@@ -85,26 +86,36 @@ function refusalOf({ tags }: Registry, { image }: Pull): string[] {
 
 const withoutPath = (image: string): string => image.replace(/^.*\//, '…/');
 
-/**
- * Down the map's margin, and along the foot of the nodes, where nothing else runs. It ends at the runtime, or where
- * that is not drawn or has another agent beside it, at the node's plate.
- */
 function addPull(map: MapDrawing, from: Rect, column: PlacedColumn, { share }: Pull): void {
   const { sheet, layout } = map;
-  const [agent, runtime] = [...agentAreas(map, column)].at(-1) ?? [];
-  const end = agent === 'containerd' && runtime ? runtime : undefined;
-  const to = end ? `containerd@${column.node}` : `tray/${column.id}`;
-  const { y } = centre(end ?? column.plate);
+  const runtime = agentAreas(map, column).get('containerd');
+  const to = runtime ? `containerd@${column.node}` : `tray/${column.id}`;
   const start = point(right(from), centre(from).y);
   const marginX = (start.x + sheet.width) / 2;
-  const next = layout.columns[layout.columns.indexOf(column) + 1];
-  const laneY = layout.agents.y + layout.agents.height - layout.agents.below / 2;
-  const gapX = next && (right(column.area) + next.area.x) / 2;
-  const turns: Point[] =
-    gapX === undefined ? [point(marginX, y)] : [point(marginX, laneY), point(gapX, laneY), point(gapX, y)];
-  const points = [start, point(marginX, start.y), ...turns, point(right(end ?? column.plate), y)];
-  const look =
-    share === undefined ? { colour: BAD, isDashed: true } : { colour: BRAND, end: end && ('arrow' as const) };
+  const rest = wayFromMargin(map, column, marginX);
+  const points = [start, point(marginX, start.y), ...rest];
+  // Only the way straight in from the margin has room for an arrow.
+  const end = rest.length === 2 && runtime && hasCards(layout.agents.form) ? 'arrow' : undefined;
+  const look = share === undefined ? { colour: BAD, isDashed: true } : ({ colour: BRAND, end } as const);
   sheet.wires.push({ id: `registry ${to}`, from: 'registry', to, points, width: px(1.5), ...look });
   if (share !== undefined) sheet.lines(`pull/${column.id}`, disc(pointAt(pathOf(points), share), DOT, { fill: BRAND }));
+}
+
+/** Along the foot of the nodes, where nothing else runs. Where no runtime is drawn, it ends at the node's plate. */
+function wayFromMargin(map: MapDrawing, column: PlacedColumn, marginX: number): Point[] {
+  const { columns, agents } = map.layout;
+  const areas = agentAreas(map, column);
+  const runtime = areas.get('containerd');
+  const next = columns[columns.indexOf(column) + 1];
+  const laneY = agents.y + agents.height - agents.below / 2;
+  if (runtime && hasCards(agents.form) && (next || areas.has('cni'))) {
+    const { x } = centre(runtime);
+    return [point(marginX, laneY), point(x, laneY), point(x, bottom(runtime))];
+  }
+  // An icon has its name below it, so the wire comes from the side.
+  const target = runtime ?? column.plate;
+  const x = runtime && areas.has('cni') ? right(runtime) + 2 : next && (right(column.area) + next.area.x) / 2;
+  const { y } = centre(target);
+  const turns = x === undefined ? [point(marginX, y)] : [point(marginX, laneY), point(x, laneY), point(x, y)];
+  return [...turns, point(right(target), y)];
 }

@@ -1,0 +1,70 @@
+/** What a story knows of images: where the user's own go, and what a node had when it was asked to pull. */
+import { shortName } from '../../../model/apps/named-images.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { hostOf, type Message } from '../../kernel/types.ts';
+import type { NamedImage } from '../../os/cri/built-image.ts';
+import { LAPTOP } from '../../setup/machines.ts';
+import type { Happening } from '../happenings/happening.ts';
+import { laptopImages, placesOfImage, pushedImages } from '../image-places.ts';
+
+/** `present`: the node has an image of that name. `own`: it has none, and the image is the user's. */
+type PullKind = 'present' | 'own';
+
+const AT_LAPTOP = `kubectl@${LAPTOP}`;
+
+export class Images {
+  private readonly kernel: Kernel;
+  private readonly pulls = new WeakMap<Happening, PullKind>();
+  private readonly seen: Record<'laptop' | 'registry', readonly NamedImage[]>;
+  private readonly loaded = new Set<string>();
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+    this.seen = { laptop: laptopImages(kernel), registry: pushedImages(kernel) };
+  }
+
+  /** Call it as soon as it has happened. Lessons explain the user's own images themselves, and go without `tellsOwn`. */
+  note(happening: Happening, tellsOwn: boolean): void {
+    const { what, host = '', detail = '' } = happening;
+    if (what !== 'image-asked') return;
+    const { laptop, registry, nodes } = placesOfImage(this.kernel, detail, [host]);
+    const isBuilt = laptopImages(this.kernel).some(({ id, content }) => id === laptop && typeof content !== 'string');
+    if (nodes[host] !== undefined) this.pulls.set(happening, 'present');
+    else if (tellsOwn && (isBuilt || registry !== undefined)) this.pulls.set(happening, 'own');
+  }
+
+  /** Undefined unless all of these pulls are of one kind. */
+  kindOf(asked: readonly Happening[]): PullKind | undefined {
+    const [kind, ...others] = new Set(asked.map((one) => this.pulls.get(one)));
+    return others.length === 0 ? kind : undefined;
+  }
+
+  /** An image that this message has brought to the laptop, to a registry or to the nodes. */
+  moveIn(message: Message): Happening | undefined {
+    const { to: address, body } = message;
+    const newsOf = (to: 'laptop' | 'registry' | 'nodes', name: string | undefined): Happening | undefined => {
+      if (name === undefined) return undefined;
+      const fact = { say: 'image-moved', image: shortName(name), to } as const;
+      return { what: 'machine-news', at: this.kernel.now, message, by: AT_LAPTOP, fact };
+    };
+    if (address === AT_LAPTOP)
+      return (
+        newsOf('laptop', this.newName('laptop', laptopImages(this.kernel))) ??
+        newsOf('registry', this.newName('registry', pushedImages(this.kernel)))
+      );
+    const name = body.type === 'changeImages' && hostOf(address) !== LAPTOP ? body.add?.[0]?.names[0] : undefined;
+    if (name === undefined || this.loaded.has(name)) return undefined;
+    this.loaded.add(name);
+    return newsOf('nodes', name);
+  }
+
+  /** A tag that is new in that place, or stands for another image now. What was only pulled from the catalogue is no news. */
+  private newName(place: 'laptop' | 'registry', images: readonly NamedImage[]): string | undefined {
+    const before = this.seen[place];
+    if (images === before) return undefined;
+    this.seen[place] = images;
+    const isNew = (name: string, { id, content }: NamedImage): boolean =>
+      name !== content && !name.includes('@') && !before.some((old) => old.id === id && old.names.includes(name));
+    return images.flatMap((image) => image.names.filter((name) => isNew(name, image)))[0];
+  }
+}
