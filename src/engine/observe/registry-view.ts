@@ -3,11 +3,9 @@ import { onceForEach } from '../../model/once-for-each.ts';
 import type { RegistryView } from '../../model/views/registry.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { REGISTRIES, type Registries } from '../os/cri/registries.ts';
-import type { KubectlState } from '../programs/api-client/state.ts';
-import { LAPTOP } from '../setup/machines.ts';
+import { kubectlIn } from './refused-objects.ts';
 
-export const laptopNote = (kernel: Kernel, name: string): unknown =>
-  kernel.state<KubectlState>(`kubectl@${LAPTOP}`)?.laptop?.notes.get(name)?.value;
+export const laptopNote = (kernel: Kernel, name: string): unknown => kubectlIn(kernel)?.laptop?.notes.get(name)?.value;
 
 /** Undefined until the user has an image of their own. */
 export function registryView(kernel: Kernel): RegistryView | undefined {

@@ -3,13 +3,17 @@ import { shortName } from '../../../model/apps/named-images.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf, type Message } from '../../kernel/types.ts';
 import type { NamedImage } from '../../os/cri/built-image.ts';
+import { foregroundOf } from '../../programs/laptop/foreground.ts';
 import { LAPTOP } from '../../setup/machines.ts';
 import type { Happening } from '../happenings/happening.ts';
 import { laptopImages, placesOfImage, pushedImages } from '../image-places.ts';
+import { ranLinesIn } from '../ran-lines.ts';
+import { kubectlIn } from '../refused-objects.ts';
 
 /** `present`: the node has an image of that name. `own`: it has none, and the image is the user's. */
 type PullKind = 'present' | 'own';
 
+const MOVES_IMAGE = /^(docker|kind|minikube)( image| buildx)? (build|push|load) /;
 const AT_LAPTOP = `kubectl@${LAPTOP}`;
 
 export class Images {
@@ -37,6 +41,16 @@ export class Images {
   kindOf(asked: readonly Happening[]): PullKind | undefined {
     const [kind, ...others] = new Set(asked.map((one) => this.pulls.get(one)));
     return others.length === 0 ? kind : undefined;
+  }
+
+  /** Whether a terminal is building, pushing or loading an image. The cluster counts as settled meanwhile. */
+  get isUnderWay(): boolean {
+    const laptop = kubectlIn(this.kernel)?.laptop;
+    return [...(laptop?.terminals.keys() ?? [])].some((terminal) => {
+      const { argv = [], status } = ranLinesIn(this.kernel, terminal).at(-1)?.commands.at(-1) ?? {};
+      const { ask } = laptop?.processes.get(foregroundOf(laptop, terminal) ?? '') ?? {};
+      return ask !== undefined && status === undefined && MOVES_IMAGE.test(argv.join(' '));
+    });
   }
 
   /** An image that this message has brought to the laptop, to a registry or to the nodes. */

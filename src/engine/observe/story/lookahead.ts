@@ -246,6 +246,7 @@ export class Lookahead {
     if (now < this.askAgainAt) return undefined;
     const quietMs = now - this.newsAt;
     if (this.requests.isUndecided && quietMs < REQUESTS_MS) return undefined;
+    if (this.leadsToAnswer && quietMs < SILENCE_MS && this.scene.images.isUnderWay) return undefined;
     if (this.periodicWork.isAllThatIsLeft(quietMs)) return 'settled';
     if (this.periodicWork.isAwaited(now, quietMs)) {
       this.askAgainAt = now + ASK_AGAIN_MS;

@@ -353,7 +353,9 @@ export class StoryContext {
   hasAskedBefore({ host, detail = '', at }: Happening): boolean {
     const isWaiting = ({ status, spec }: Pod): boolean =>
       spec?.nodeName === host &&
-      (status?.containerStatuses ?? []).some(({ image, state }) => image === detail && state?.waiting !== undefined);
+      (status?.containerStatuses ?? []).some(
+        ({ image, state }) => [image, `${image}:latest`].includes(detail) && state?.waiting !== undefined,
+      );
     return (this.askedAt.get(`${host} ${detail}`) ?? at) < at && (this.store.list('Pod') as Pod[]).some(isWaiting);
   }
 

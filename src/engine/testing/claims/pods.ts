@@ -1,8 +1,9 @@
 /** What steps say of pods, from their creation to their end. */
-import { placesOfImage } from '../../observe/image-places.ts';
+
 import type { ContainerStatus, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { PodFacts } from '../../../words/beat-facts.ts';
 import type { CniState } from '../../components/cni/state.ts';
+import { placesOfImage } from '../../observe/image-places.ts';
 import { type Checks, type Claim, claimsNothing, conditionIn, isReady, type Observer } from './observer.ts';
 
 const statusesIn = (pods: readonly Pod[]): ContainerStatus[] =>
