@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { add } from './acts.ts';
-import { pane } from './dock.ts';
-import { kept } from './free-play.ts';
+import { openTerminal, pane } from './dock.ts';
+import { kept, typeLine } from './free-play.ts';
 import { button } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -38,4 +38,18 @@ test('your own app is built, deployed, changed, rolled out and undone', async ({
     .click();
   await button(page, say('browser.reload')).click();
   await expect(pane(page, 'browser')).toContainText('Hello from');
+});
+
+test('the map shows the registry, whose details name a stale copy', { tag: '@long' }, async ({ page }) => {
+  const registry = page.locator('[data-part="registry"]');
+  await page.goto('index.html?view=map&seed=1');
+  await openTerminal(page);
+  await typeLine(
+    page,
+    'docker login -u me -p any; docker pull nginx:1.27; docker tag nginx:1.27 me/web:1; docker push me/web:1; ' +
+      'docker pull redis:7; docker tag redis:7 me/web:1',
+  );
+  await expect(registry).toHaveAccessibleName(/me\/web:1/);
+  await registry.click();
+  await expect(page.getByRole('region', { name: 'me/web:1' })).toContainText(say('inspector/images.stale'));
 });

@@ -94,7 +94,8 @@ it.each<ClusterOptions>([{}, { profile: 'ha', workers: 2 }, { profile: 'cloud' }
     cluster.ask({ to: 'Service/default/hello', perSecond: 2 });
     cluster.run('kubectl create deployment hello --image me/hello:1 --replicas 8');
     cluster.run('kubectl create deployment next --image me/hello:2');
-    for (const ms of [1_000, 700, 8_000]) {
+    cluster.inject({ kind: 'image-pull-error', target: 'redis:7' });
+    for (const ms of [1_000, 700, 400, 8_000]) {
       cluster.advance(ms);
       for (const room of ROOMS) {
         const scene = mapOf(watched, room);

@@ -19,7 +19,7 @@ const LEAST_WORDS = 260;
 /** Returns what is left of the corner. Those for which it has no room are counted on a badge. */
 export function addAlerts(map: MapDrawing): Rect {
   const { sheet, contents, layout, drawn } = map;
-  const { corner } = layout.top;
+  const { corner, registry } = layout.top;
   const alerts =
     contents.parts.has('causes') && !contents.parts.has('starting') ? alertsOf(sheet, (id) => drawn.red.has(id)) : [];
   let { y } = corner;
@@ -27,7 +27,7 @@ export function addAlerts(map: MapDrawing): Rect {
   let last: Rect | undefined;
   const badge = rect(
     corner.width >= RECORD ? right(corner) - RECORD : sheet.width - RECORD - 6,
-    corner.y,
+    corner.width < RECORD && registry ? bottom(registry) + 4 : corner.y,
     RECORD,
     RECORD,
   );

@@ -98,7 +98,10 @@ function addPull(map: MapDrawing, from: Rect, column: PlacedColumn, { share }: P
   const end = rest.length === 2 && runtime && hasCards(layout.agents.form) ? 'arrow' : undefined;
   const look = share === undefined ? { colour: BAD, isDashed: true } : ({ colour: BRAND, end } as const);
   sheet.wires.push({ id: `registry ${to}`, from: 'registry', to, points, width: px(1.5), ...look });
-  if (share !== undefined) sheet.lines(`pull/${column.id}`, disc(pointAt(pathOf(points), share), DOT, { fill: BRAND }));
+  if (share === undefined) return;
+  // Below icons it passes close to their names, so there it stays behind them.
+  const layer = hasCards(layout.agents.form) ? 'item' : 'card';
+  sheet.add(`pull/${column.id}`, disc(pointAt(pathOf(points), share), DOT, { fill: BRAND }), { layer });
 }
 
 /** Along the foot of the nodes, where nothing else runs. Where no runtime is drawn, it ends at the node's plate. */

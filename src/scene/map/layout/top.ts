@@ -172,7 +172,7 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
 }
 
 const registryWidthIn = ({ width }: Rect): number =>
-  width >= PEOPLE_WIDTH + WORDS + 2 * REGISTRY.least ? REGISTRY.least : REGISTRY.icon;
+  width >= PEOPLE_WIDTH + WORDS + REGISTRY.least + 2 * RECORD ? REGISTRY.least : REGISTRY.icon;
 
 /** It takes no height of its own, so that nothing below it moves when it appears. */
 function registryIn(strip: Rect, taken: readonly Rect[]): Rect {

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import english from '../../../languages/en/inspector/images.json';
 import { groupBy } from '../../../model/lists.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { OwnImage } from '../../../model/views/registry.ts';
 import { type Answers, queryId } from '../../../scene/kit/questions.ts';
 import { catalogue } from '../../../words/catalogue.ts';
@@ -40,7 +41,7 @@ export function OwnImages({ node }: { readonly node?: string }) {
   const isListed = (name: string, { nodes }: OwnImage): boolean =>
     name === node ||
     name in nodes ||
-    mirror.podsOnNode(name).some((key) => !key.startsWith('Pod/kube-system/')) ||
+    mirror.podsOnNode(name).some((key) => !isSystemKey(key)) ||
     mirror.machine(name)?.role === 'worker';
   // Nobody can ask a runtime that does not run.
   const nodes = mirror.machineNames().filter((name) => mirror.machine(name)?.running.includes('containerd'));
