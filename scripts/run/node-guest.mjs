@@ -96,7 +96,8 @@ export const sourcesOf = (id) =>
 const cached = (name) => JSON.parse(readFileSync(cacheOf(name), 'utf8'));
 
 function cacheOf(name) {
-  const own = name === 'layer' ? readdirSync(INSIDE, { recursive: true }).filter((file) => file.endsWith('.ts')) : [];
+  const own =
+    name === 'layer' ? readdirSync(INSIDE, { recursive: true }).filter((file) => /\.(ts|json)$/.test(file)) : [];
   const files = [
     fileURLToPath(import.meta.url),
     join(ROOT, 'package-lock.json'),

@@ -19,7 +19,7 @@ describe('what Orrery lacks', () => {
     ["require('fs').watch('.')", 'fs.watch'],
     ["require('net').connect(6379, 'cache')", 'net.connect'],
     ['new FormData()', 'FormData'],
-    ["new Date().toLocaleString('de-DE')", "toLocaleString('de-DE')"],
+    ['new Intl.Segmenter()', 'Intl.Segmenter'],
     ["require('redis')", 'the package redis'],
   ])('ends the process at a limit, which the app cannot catch: %s', (code, name) => {
     const files = { 'node_modules/redis/package.json': '{ "version": "4.0.0" }' };

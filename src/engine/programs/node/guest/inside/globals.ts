@@ -4,13 +4,13 @@ import { reword } from './core/errors.ts';
 import { checkCallback } from './core/loop.ts';
 import { lacking, stopIfEnded } from './core/output.ts';
 import { timers } from './core/timers.ts';
+import { intl } from './intl/index.ts';
 import { nodeConsole } from './modules/console.ts';
 import { webcrypto } from './modules/crypto.ts';
 import { performance } from './modules/index.ts';
 import { structuredClone } from './web/clone.ts';
 import './web/fetch.ts';
 import './web/json.ts';
-import { intl } from './web/locale.ts';
 import { charsets } from './web/text.ts';
 
 function queueMicrotask(task: unknown): void {

@@ -26,6 +26,15 @@ export function print(text: string, isError: boolean): void {
   if (!hasEnded()) printed.add({ text, isError });
 }
 
+const notes = new Set<string>();
+
+/** For a gap that the app can live with. Each is noted once. */
+export function assume(unknown: string, outcome: string): void {
+  const note = `orrery: ${unknown} is not modelled; ${outcome}`;
+  if (!notes.has(note)) print(`${note}\n`, true);
+  notes.add(note);
+}
+
 function endAtLimit(sentence: string): never {
   if (!hasEnded()) ending.limit = sentence;
   end(1);

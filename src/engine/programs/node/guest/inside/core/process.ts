@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { errnoOf, meaningOf } from './errors.ts';
 import { started, system } from './host.ts';
 import { events, nextTick } from './loop.ts';
-import { end, ending, lacks, print, withLacking } from './output.ts';
+import { assume, end, ending, lacks, print, withLacking } from './output.ts';
 
 /** From Linux's signal(7). */
 export const SIGNALS: Readonly<Record<string, number>> = {
@@ -71,6 +71,10 @@ export const nodeProcess = Object.assign(new EventEmitter(), {
     () => ({ rss: 48 * MIB, heapTotal: 8 * MIB, heapUsed: 6 * MIB, external: 2 * MIB, arrayBuffers: 16_384 }),
     { rss: () => 48 * MIB },
   ),
+  cpuUsage(): { user: number; system: number } {
+    assume('process.cpuUsage', 'it reports no CPU time');
+    return { user: 0, system: 0 };
+  },
   exit(code?: number): never {
     exit(code);
     throw ending;
@@ -102,7 +106,7 @@ export const nodeProcess = Object.assign(new EventEmitter(), {
   },
 });
 
-withLacking(nodeProcess, 'process.', 'binding cpuUsage resourceUsage setgid setuid');
+withLacking(nodeProcess, 'process.', 'binding resourceUsage setgid setuid');
 Object.defineProperty(nodeProcess, Symbol.toStringTag, { value: 'process' });
 // The ports of Node's modules look for these while they load.
 Reflect.set(globalThis, 'process', nodeProcess);

@@ -78,6 +78,12 @@ function tracingChannel(): object {
   return Object.assign(silentChannel(), Object.fromEntries(channels));
 }
 
+/** The number only decides when a warning is printed, and an EventTarget prints none here. */
+function setMaxListeners(most = EventEmitter.defaultMaxListeners, ...targets: Partial<EventEmitter>[]): void {
+  if (targets.length === 0) EventEmitter.defaultMaxListeners = most;
+  for (const target of targets) target.setMaxListeners?.(most);
+}
+
 const LACKING = `child_process constants dgram dns dns/promises domain http2 inspector punycode
   readline readline/promises repl stream/consumers stream/web sys tls trace_events v8 vm wasi worker_threads zlib`;
 
@@ -95,7 +101,11 @@ export const BUILT_INS: Record<string, unknown> = {
     'diagnostics_channel.',
     'subscribe unsubscribe',
   ),
-  events: withLacking(EventEmitter, 'events.', 'addAbortListener getEventListeners on setMaxListeners'),
+  events: withLacking(
+    Object.assign(EventEmitter, { setMaxListeners }),
+    'events.',
+    'addAbortListener getEventListeners on',
+  ),
   fs,
   'fs/promises': promises,
   http,
