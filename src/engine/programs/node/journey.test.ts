@@ -78,6 +78,7 @@ describe('an app of your own', () => {
     run(cluster, `kubectl run other --image hello:1 --overrides '${overrides}'`);
     run(cluster, 'docker run -d --name own hello:1; docker run -d --name root --user root hello:1; sleep 9');
     expect(run(cluster, `docker exec own ${users}`)).toMatch(/^node\nnode +1\n1000$/);
+    expect(run(cluster, 'docker top own')).toMatch(/^UID .*\n1000 /);
     expect(run(cluster, `docker exec root ${users}`)).toMatch(/^root\nroot +1\n0$/);
     expect(run(cluster, `kubectl exec deployment/hello -- ${users}`)).toMatch(/^node\nnode +1\n1000$/);
     expect(run(cluster, `kubectl exec other -- ${users}`)).toMatch(/^nobody\nnobody +1\n65534$/);
