@@ -326,9 +326,9 @@ export class ClusterQueries {
     return part('pictures').answerPicture(query, { ...this.site, inputs: this.inputs });
   }
 
-  /** What is wrong now, the most harmful first. */
-  diagnosis(options?: DiagnosisOptions): Diagnosis {
-    const { apps, findings } = this.examine(options);
+  /** What is wrong now, the most harmful first. With a step's `heldBack`, it is what that step of a story shows. */
+  diagnosis(options?: DiagnosisOptions, heldBack?: readonly HeldBack[]): Diagnosis {
+    const { apps, findings } = this.examine(options, heldBack);
     return { apps, findings };
   }
 
@@ -337,7 +337,7 @@ export class ClusterQueries {
     return this.inputs.users;
   }
 
-  /** @internal With `heldBack`, it examines the cluster as a step of a story shows it. */
+  /** @internal */
   examine(options?: DiagnosisOptions, heldBack?: readonly HeldBack[]): FullDiagnosis {
     const { kernel, faults } = this;
     const reader = withoutHeld(this.reader, heldBack, kernel.now);

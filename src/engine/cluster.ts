@@ -59,7 +59,6 @@ export { shownWith } from './observe/story/shown.ts';
 export { admitsUnknown } from './os/cri/image-description.ts';
 export { type FileUse, whileNotingFiles } from './programs/laptop/file-uses.ts';
 export { OptionsError } from './setup/options.ts';
-export { diagnosisAsShown } from './shown-diagnosis.ts';
 
 /** A message as programs see it. The types of the bodies are not part of the package's interface. */
 export type Message<B extends BaseBody = BaseBody> = KernelMessage<B>;

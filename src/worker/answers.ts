@@ -1,5 +1,4 @@
 import {
-  diagnosisAsShown,
   FAULT_KINDS,
   lastTypedWriteAt,
   outlineOf,
@@ -33,7 +32,7 @@ export function answerOf(
     case 'diagnosis':
       return {
         // A pod's details read the cluster as it is.
-        ...diagnosisAsShown(cluster, query.pod === undefined ? heldBack : undefined, query),
+        ...cluster.diagnosis(query, query.pod === undefined ? heldBack : undefined),
         typedWriteAt: lastTypedWriteAt(cluster.kernel),
       };
     case 'schedulingDecision':

@@ -3,18 +3,9 @@ import type { Answer } from '../../model/protocol/answer.ts';
 import { AFTERWORDS, type Beat, ENDINGS } from '../../model/protocol/story.ts';
 import { stopIfPartMissed } from '../kernel/parts.ts';
 import type { AnswerWork, Audience, Onlooker } from './answer/answer.ts';
+import { isIn } from './story/categories.ts';
 import { type Foresight, Lookahead, type StoryCopy } from './story/lookahead.ts';
 
-/**
- * Steps that a story does not end on. Components do `routine` things again and again while a fault lasts, and they matter
- * only if they lead to the answer. A `deadline` changes no pod, and the answer tells of it without the wait.
- */
-const IDLE: Readonly<Partial<Record<Beat['fact']['say'], 'routine' | 'deadline'>>> = {
-  'parts-ended': 'routine',
-  'parts-started': 'routine',
-  'cut-off': 'routine',
-  'rollout-stuck': 'deadline',
-};
 /** An answer dates a write when etcd commits it, and a story when etcd reports it. */
 const REPORTED_MS = 5;
 const MESSAGES_AT_ONCE = 50;
@@ -172,10 +163,10 @@ export class Consequences implements Foresight {
 
 const storyOf = (copy: StoryCopy): Lookahead => new Lookahead(copy, 'gist', Number.POSITIVE_INFINITY, true);
 
-/** The places of the idle steps that nothing but a summary follows. */
+/** A story does not end on routine or on a deadline. These are the places of such steps that nothing but a summary follows. */
 function idleEndOf({ beats, hasOverlap }: Lookahead): number[] {
   // The answer is to the last action only, and says nothing of what an earlier one has left unfinished.
-  const isIdle = ({ fact }: Beat): boolean => IDLE[fact.say] === 'deadline' || (fact.say in IDLE && !hasOverlap);
+  const isIdle = ({ fact }: Beat): boolean => isIn('deadline', fact.say) || (isIn('routine', fact.say) && !hasOverlap);
   const last = beats.findLastIndex((beat) => !isIdle(beat) && !sumsUp(beat));
   return beats.flatMap((beat, place) => (place > last && isIdle(beat) ? place : []));
 }
@@ -184,5 +175,5 @@ const sumsUp = ({ fact }: Beat): boolean => AFTERWORDS.has(fact.say) || ENDINGS.
 
 function leadsTo({ from: first, clauses }: Answer, { fact, from, laterMs = 0, messages }: Beat): boolean {
   const begins = Math.max(from + laterMs, messages[0]?.sentAt ?? 0);
-  return IDLE[fact.say] === 'routine' && begins <= Math.max(first, ...clauses.map(({ at }) => at)) + REPORTED_MS;
+  return isIn('routine', fact.say) && begins <= Math.max(first, ...clauses.map(({ at }) => at)) + REPORTED_MS;
 }

@@ -3,7 +3,7 @@
 /** While a step stands, the top bar and the users' label say nothing that only a later step brings about. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { diagnosisAsShown, Lookahead } from '../../engine/cluster.ts';
+import { Lookahead } from '../../engine/cluster.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { type WatchedCluster, watchCluster } from '../../headless/scene.ts';
@@ -38,7 +38,7 @@ function contradictions({ cluster, state }: WatchedCluster, beats: readonly Beat
     cluster.publish();
     const shown = asShown(state, beat.heldBack);
     const read = isHeld ? shown : state;
-    const { findings } = diagnosisAsShown(cluster, isHeld ? beat.heldBack : undefined);
+    const { findings } = cluster.diagnosis({}, isHeld ? beat.heldBack : undefined);
     const { tone } = topBarStatusOf(read, { findings, health: [] });
     const found = tone === 'good' && shortfallOf(shown) ? [`all is well, but ${shortfallOf(shown)}`] : [];
     for (const { of, fact } of findings.flatMap(({ symptoms }) => symptoms)) {
@@ -57,21 +57,14 @@ function contradictions({ cluster, state }: WatchedCluster, beats: readonly Beat
   });
 }
 
-/** Contradictions that the stories still have. Remove an entry when its story is corrected. */
-const KNOWN: Readonly<Record<string, readonly unknown[]>> = {
-  'many-replicas': [expect.stringMatching(/^users are served without a rule, at "Requests come in/)],
-};
-
 const named = (name: string): [string, StoryToTell] => [name, STORIES[name] as StoryToTell];
 
 it.each(bySuite({ ci: ['apply-for-users', 'too-big'].map(named), long: Object.entries(STORIES) }))(
   'shows the moment of each step in %s',
-  (name, story) => {
+  (_name, story) => {
     const cluster = begin(story, SEED);
     for (const telling of ['gist', 'parts'] as const)
-      expect
-        .soft(contradictions(watchCluster(cluster.fork()), lookAhead(cluster, telling).beats))
-        .toEqual(KNOWN[name] ?? []);
+      expect.soft(contradictions(watchCluster(cluster.fork()), lookAhead(cluster, telling).beats)).toEqual([]);
   },
 );
 

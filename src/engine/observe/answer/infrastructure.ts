@@ -1,5 +1,5 @@
 /** What happens to the control plane and to the nodes. */
-import { isReady, readyOf } from '../../../model/api/conditions.ts';
+import { isReady } from '../../../model/api/conditions.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
@@ -67,7 +67,7 @@ export function replacementOf(phase: Phase): Clause[] {
   const fact = { say: 'cluster-replaced', nodes: nodes.length, ready: nodes.filter(isReady).length } as const;
   if (nodes.length === 0 && phase.to.serverHosts.length > 0) return [];
   const joins = phase.writesOf<Node>('Node').filter(({ delivered }) => delivered > removal.delivered);
-  return [clauseOf(fact, 'decisive', [removal, ...firstOfEach(joins, ({ object }) => isReady(object))])];
+  return [clauseOf(fact, 'decisive', [removal, ...firstOfEach(joins, isArrival)])];
 }
 
 /** How the control plane gets over the loss of an instance. */
@@ -87,10 +87,10 @@ export function clausesOfControlPlane(phase: Phase): Clause[] {
   for (const id of ['scheduling', 'controllers'] as const) {
     const who = ELECTED[id];
     const [was, is] = [from, to].map((look) => leaderIn(look, id));
-    const change = changeOf(phase, id);
-    if (was && is && was !== is) {
-      const afterMs = change.at > phase.step.at ? change.at - phase.step.at : undefined;
-      clauses.push(clauseOf({ say: 'leader-changed', who, host: is, afterMs }, 'reason', [change]));
+    const chosen = phase.noted('leader-chosen').findLast(({ by }) => componentOf(by) === who);
+    if (was && is && chosen?.lead && chosen.lead.host !== was) {
+      const fact = { say: 'leader-changed', who, host: chosen.lead.host, afterMs: chosen.at - phase.step.at } as const;
+      clauses.push(clauseOf(fact, 'reason', [chosen]));
     } else if (
       is &&
       instancesOf(to, who).length < instancesOf(from, who).length &&
@@ -128,7 +128,7 @@ function quorumOf(phase: Phase): Clause[] {
   const { from, to, recording } = phase;
   const [was, is] = [from, to].map((look) => look.line('etcd')?.fact);
   if (was?.say !== 'etcd-in-touch' || is?.say !== 'etcd-in-touch' || is.inTouch >= was.inTouch) return [];
-  const hasNewLeader = from.etcdLeader !== to.etcdLeader;
+  const hasNewLeader = phase.noted('etcd-led').length > 0;
   const fact = { say: 'quorum-kept', inTouch: is.inTouch, voters: is.voters, hasNewLeader } as const;
   const first = phase.within(recording.healthChanges).find(({ id }) => id === 'etcd');
   return [clauseOf(fact, 'decisive', [first ?? phase.step])];
@@ -150,7 +150,9 @@ const nameIn = ({ object }: Write<Node>): string => object.metadata.name;
 const firstOfEach = (writes: readonly Write<Node>[], test: (write: Write<Node>) => unknown): Write<Node>[] =>
   [...groupBy(writes.filter(test), nameIn).values()].map(([first]) => first);
 
-const isLoss = ({ before, after }: Write<Node>): unknown => before && after && isReady(before) && !isReady(after);
+const isLoss = ({ presence }: Write): boolean => presence === 'lost';
+
+const isArrival = ({ presence }: Write): boolean => presence === 'back' || presence === 'first';
 
 /** The time since the step that took a node away. Its kubelet may have stopped some steps before anybody notices. */
 function silenceBefore(phase: Phase, write: Write<Node>): number | undefined {
@@ -165,12 +167,9 @@ function readinessOf(phase: Phase, writes: readonly Write<Node>[]): Clause[] {
   const lost = firstOfEach(writes, isLoss);
   // A node that has rebooted reports itself NotReady for a moment.
   const lasting = lost.filter(
-    ({ key, object }) => readyOf(object) === 'Unknown' || !isReady((to.objects.get(key) ?? {}) as Node),
+    ({ key, change }) => change === 'node-silent' || !isReady((to.objects.get(key) ?? {}) as Node),
   );
-  const back = firstOfEach(
-    writes,
-    ({ before, after }) => after && isReady(after) && !(before && isReady(before)),
-  ).filter(({ key }) => isReady((to.objects.get(key) ?? {}) as Node));
+  const back = firstOfEach(writes, isArrival).filter(({ key }) => isReady((to.objects.get(key) ?? {}) as Node));
   const clauses: Clause[] = [];
   const about = (same: readonly [Write<Node>, ...Write<Node>[]]) => ({
     count: same.length,
@@ -183,7 +182,7 @@ function readinessOf(phase: Phase, writes: readonly Write<Node>[]): Clause[] {
     return loss && noticedMs !== undefined ? at - loss.at + noticedMs : undefined;
   };
   const keysOf = (same: readonly Write<Node>[]): string[] => same.map(({ key }) => key);
-  for (const [isSilent, same] of groupBy(lasting, ({ object }) => readyOf(object) === 'Unknown'))
+  for (const [isSilent, same] of groupBy(lasting, ({ change }) => change === 'node-silent'))
     clauses.push(clauseOf({ say: 'node-not-ready', ...about(same), isSilent }, 'reason', same, keysOf(same)));
   // A node whose object was deleted joins anew.
   for (const [isNew, same] of groupBy(back, ({ object }) => recording.start.same(object) === undefined)) {

@@ -6,10 +6,9 @@ import type { ActiveFault, HealthLine, TerminalView, UsersView } from '../../../
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import type { Lacking } from '../../../words/facts.ts';
-import type { EtcdState, Store } from '../../components/etcd/state.ts';
+import type { Store } from '../../components/etcd/state.ts';
 import type { ActTarget } from '../../inputs/acts/act-target.ts';
 import type { Position } from '../../inputs/event-loop.ts';
-import type { UsersState } from '../../inputs/users/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { endpointsIn } from '../../os/network/packet-filter.ts';
 import { networkOf } from '../../packets/machine-network.ts';
@@ -23,7 +22,6 @@ export interface Copy extends ActTarget, StoryCopy {
   store(): Store | undefined;
   examine(): Pick<FullDiagnosis, 'findings' | 'reachOfUsers'>;
   terminal(id: string, since?: number): TerminalView;
-  usersState(): UsersState | undefined;
   advanceToPosition(position: Position): void;
 }
 
@@ -53,8 +51,6 @@ export class Look {
   readonly health: readonly HealthLine[];
   /** The machines on which an API server has ever run. */
   readonly serverHosts: readonly string[];
-  /** The address of etcd's leader, if there is one. */
-  readonly etcdLeader: string | undefined;
   readonly findings: readonly Finding[];
   readonly faults: readonly ActiveFault[];
   /** Those who are sending requests. */
@@ -69,7 +65,6 @@ export class Look {
     this.processes = new Set([...kernel.processes.keys()].filter((address) => !kernel.failing.has(address)));
     this.health = health(kernel);
     this.serverHosts = [...kernel.machines.values()].flatMap(({ name, ran }) => (ran.has('apiserver') ? name : []));
-    this.etcdLeader = etcdLeaderIn(kernel);
     const diagnosis = copy.examine();
     this.findings = diagnosis.findings;
     this.faults = [...copy.faults];
@@ -132,15 +127,6 @@ export class Look {
     if (!this.powered.has(node)) return undefined;
     return (['kubelet', 'containerd'] as const).find((agent) => !this.processes.has(`${agent}@${node}`));
   }
-}
-
-/** A leader that was cut off may not know yet that it has a successor. */
-function etcdLeaderIn({ processes }: Kernel): string | undefined {
-  const leaders = [...processes.values()].flatMap(({ address, component, state }) => {
-    const raft = component === 'etcd' ? (state as EtcdState).raft : null;
-    return raft?.role === 'leader' ? { address, term: raft.term } : [];
-  });
-  return leaders.sort((a, b) => b.term - a.term)[0]?.address;
 }
 
 export const uidOf = ({ metadata }: KubernetesObject): string => metadata.uid ?? '';

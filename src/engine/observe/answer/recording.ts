@@ -2,20 +2,20 @@
 import type { Event, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isStartedByHand, type KubernetesObject } from '../../../model/api/object.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
+import { groupBy } from '../../../model/lists.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
 import type { RequestCause } from '../../../words/facts.ts';
 import { endUsers } from '../../inputs/users/begin.ts';
 import { componentOf, type Message } from '../../kernel/types.ts';
-import type { Happening, Occurrence, What, Write } from '../happenings/happening.ts';
+import type { Happening, Loss, Occurrence, What, Write } from '../happenings/happening.ts';
 import { Witness } from '../happenings/witness.ts';
 import { health } from '../health.ts';
 import { stores } from '../narrate/index.ts';
-import { Failures } from './failures.ts';
 import { type Copy, Look, NOISE } from './look.ts';
 
-/** A happening other than a write, with the id of its message. */
+/** A happening with the id of its message. */
 export type Noted = Omit<Happening, 'message'> & Occurrence;
 
 /** The users' requests up to a moment, counted from the beginning of the recording. */
@@ -41,6 +41,15 @@ const MOST_REQUESTS = 15_000;
 /** These act on a timer, however quiet the cluster is. */
 const TIMED_KINDS = ['HorizontalPodAutoscaler', 'CronJob'];
 const STARTS: ReadonlySet<What> = new Set(['process-started', 'container-started', 'container-restarted']);
+const NOTED: ReadonlySet<What> = new Set([
+  ...STARTS,
+  'volume-written',
+  'eviction-refused',
+  'etcd-led',
+  'leader-chosen',
+]);
+/** A cause of so many losses is named without a "mostly". */
+const NEARLY_ALL = 0.9;
 
 /** Sees the same run as a recording, from the last step on. */
 export interface Onlooker {
@@ -71,13 +80,13 @@ export class Recording {
   /** Each line of the cluster's health whenever its state has changed. */
   readonly healthChanges: (HealthLine & Omit<Occurrence, 'message'>)[] = [];
   readonly requests: RequestCount[] = [];
-  readonly failures: Failures;
   /** A person has asked the API server for a change, whether or not it was made. */
   hasAskedToWrite = false;
   /** Since then the users have sent nothing, because they had sent too much. */
   usersStoppedAt: number | undefined;
   /** The newest version of every object that there has been, by UID. */
   private readonly known = new Map<string, KubernetesObject>();
+  private readonly losses: Loss[] = [];
   private witness: Witness;
   private readonly onAskedToWrite: (() => void) | undefined;
   private firstRevision: number;
@@ -98,7 +107,6 @@ export class Recording {
     this.copy = copy;
     this.witness = new Witness(copy);
     this.looks = [start];
-    this.failures = new Failures(start, (object) => this.workloadOf(object), this.writes);
     this.newsAt = copy.now;
     this.firstRevision = copy.store()?.revision ?? 0;
     this.mostDelivered = copy.kernel.delivered + MOST_MESSAGES;
@@ -123,6 +131,15 @@ export class Recording {
     const owner = this.objectWith(controllerOf(object)?.uid);
     if (isStartedByHand(object)) return object;
     return owner && WORKLOAD_KINDS.includes(owner.kind) && owner.kind !== object.kind ? this.workloadOf(owner) : object;
+  }
+
+  /** The cause for which most of the users' requests from that time on have failed, if they have one. */
+  mainCause(since = 0): RequestCause | undefined {
+    const losses = this.losses.filter(({ sentAt }) => sentAt >= since);
+    const groups = [...groupBy(losses, ({ cause }) => JSON.stringify(cause)).values()];
+    const most = groups.find(({ length }) => length > losses.length / 2);
+    const cause = most?.[0].cause;
+    return most && cause && (most.length < NEARLY_ALL * losses.length ? { ...cause, isMostly: true } : cause);
   }
 
   *look(): Generator<void> {
@@ -194,7 +211,7 @@ export class Recording {
     const failed = last.failed - before.failed;
     // A queue may still drain, but a missing name or endpoint only returns with a write.
     const allFail = failed >= last.sent - before.sent - 1;
-    return failed === 0 || (allFail && isLasting(this.failures.mainCause(since)));
+    return failed === 0 || (allFail && isLasting(this.mainCause(since)));
   }
 
   /** The recording ends then, unless there is news. A timer may ring for nothing. */
@@ -296,7 +313,6 @@ export class Recording {
     const total = copy.shownTotal(this.userNames);
     const sent = total.sent - countBefore.sent;
     const failed = unservedOf(total) - countBefore.failed;
-    if (failed > (requests.at(-1)?.failed ?? 0)) this.failures.sample(copy, this.userNames);
     requests.push({ at: copy.now, sent, failed });
     if (sent < MOST_REQUESTS || copy.list('HorizontalPodAutoscaler').length > 0) return;
     this.usersStoppedAt = copy.now;
@@ -309,7 +325,7 @@ export class Recording {
     const happenings = this.witness.see(message);
     for (const happening of happenings) {
       if (happening.write) this.noteWrite(happening.write);
-      else this.note(happening);
+      this.note(happening);
     }
     if (body.type === 'apiRequest' && componentOf(from) === 'kubectl' && stores(body)) {
       this.hasAskedToWrite = true;
@@ -319,10 +335,11 @@ export class Recording {
   }
 
   private note(happening: Happening): void {
-    const { what, at, message } = happening;
+    const { what, at, message, traffic } = happening;
+    for (const loss of traffic?.losses ?? [])
+      if (loss.sentAt >= this.start.at && this.userNames.includes(loss.users)) this.losses.push(loss);
     if (STARTS.has(what)) this.newsAt = at;
-    if (STARTS.has(what) || what === 'volume-written' || what === 'eviction-refused')
-      this.noted.push({ ...happening, message: message.id, delivered: this.copy.kernel.delivered });
+    if (NOTED.has(what)) this.noted.push({ ...happening, message: message.id, delivered: this.copy.kernel.delivered });
   }
 
   private noteWrite(write: Write): void {

@@ -41,7 +41,7 @@ export function clausesOfUsers(
     const isAll =
       last.failed - before.failed >= ALL * (last.sent - before.sent) || percentsOf(end).every((one) => one === 0);
     // A pod that never listens only seems to be starting.
-    const cause = changed.failures.mainCause(last.at - LATELY_MS);
+    const cause = changed.mainCause(last.at - LATELY_MS);
     const fact = {
       say: 'requests-keep-failing',
       isAll: isAll && last.sent > before.sent,
@@ -75,7 +75,7 @@ export function clausesOfUsers(
   if (anyway > STRAY || (anyway > 0 && last.failed <= anyway + STRAY)) return [];
   const before = requests[requests.indexOf(first) - 1] ?? { at: start.at, sent: 0 };
   const isAll = last.failed >= ENOUGH && last.failed >= ALL * (latest.sent - before.sent);
-  const cause = changed.failures.mainCause();
+  const cause = changed.mainCause();
   // Calls to a Service that is only being created would not have worked without it either.
   const isNew = (name: string): boolean => !start.list('Service').some((one) => nameOf(keyIn(one)) === name);
   if (cause?.is === 'no-endpoints' && !cause.isMostly && isNew(cause.service)) return [];

@@ -1,5 +1,5 @@
 /** What Kubernetes waits for when a node is away: its heartbeats, the end of a toleration, or a pod in a rollout. */
-import { isReady, readyOf } from '../../../model/api/conditions.ts';
+import { isReady } from '../../../model/api/conditions.ts';
 import type { DaemonSet, Deployment, Node, Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
@@ -15,7 +15,7 @@ export function briefAbsencesOf(phase: Phase): Clause[] {
   const { from, to, recording } = phase;
   if (recording.looks.some((look) => look.lacking('controllers'))) return [];
   const wasMissed = (node: Node): boolean =>
-    phase.writesOf<Node>('Node').some(({ key, object }) => key === keyIn(node) && readyOf(object) === 'Unknown');
+    phase.writes.some(({ key, change }) => key === keyIn(node) && change === 'node-silent');
   return from.list<Node>('Node').flatMap((node): Clause | [] => {
     const { name } = node.metadata;
     if (!isReady(node) || from.heard.has(name) || !to.heard.has(name) || wasMissed(node)) return [];
@@ -62,7 +62,7 @@ export function heldRolloutOf(phase: Phase, app: App): Clause[] {
   const [pod] = unavailable;
   if (pod === undefined || !areAllAway || to.lacking('controllers') || !hasPodsToUpdate(app)) return [];
   const node = nodeOf(pod);
-  const loss = phase.writesOf<Node>('Node').find(({ object }) => object.metadata.name === node && !isReady(object));
+  const loss = phase.writes.find(({ object, presence }) => presence === 'lost' && object.metadata.name === node);
   const change = phase.writes.findLast(({ key, isByUser }) => isByUser && key === app.key);
   const at = Math.max(phase.step.at, loss?.at ?? 0, change?.at ?? 0);
   return [clauseOf({ say: 'rollout-held', count: 1, apps: [app.name], node }, 'decisive', [{ at }], [app.key])];

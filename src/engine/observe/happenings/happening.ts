@@ -1,8 +1,9 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { Speaker } from '../../../words/facts.ts';
+import type { Failure, Tally } from '../../../model/views/users.ts';
+import type { RequestCause, Speaker } from '../../../words/facts.ts';
 import type { KeyValue } from '../../components/etcd/messages.ts';
 import type { Message } from '../../kernel/types.ts';
-import type { Observation, What } from '../narrate/observation.ts';
+import type { Observation, Presence, What } from '../narrate/observation.ts';
 
 export type { What };
 
@@ -20,6 +21,7 @@ export interface Happening extends Observation {
   readonly isRoutine?: boolean;
   readonly write?: Write;
   readonly restart?: Restart;
+  readonly traffic?: Traffic;
   /** Of a write: the message that asked etcd for it. */
   readonly causeId?: number;
   /** Which of the reader's actions it belongs to, where a step must not mix two of them. */
@@ -47,6 +49,7 @@ export interface Write<T extends KubernetesObject = KubernetesObject> extends Oc
   readonly revision: number;
   /** What has happened to the object, whoever has done it. */
   readonly change: What | undefined;
+  readonly presence: Presence | undefined;
   readonly who: Speaker;
   readonly isByUser: boolean;
   readonly object: T;
@@ -62,4 +65,31 @@ export interface Restart {
   readonly isOutOfMemory: boolean;
   readonly isChanged: boolean;
   readonly isAfterBoot: boolean;
+}
+
+/** Requests of users have ended, or have begun to hang. */
+export interface Traffic {
+  /** Of all users, since they began. */
+  readonly total: Tally;
+  readonly losses: readonly Loss[];
+}
+
+/** A request that has not served its user. */
+export interface Loss {
+  /** The name of those who have sent it. */
+  readonly users: string;
+  readonly sentAt: number;
+  readonly status: number | undefined;
+  /** Where the pod is that should have answered. */
+  readonly node: string | undefined;
+  /** The call between apps that has failed for it, by the keys of the caller and of the Service. */
+  readonly call: { readonly from: string; readonly to: string } | undefined;
+  /** Its server has sent a request of its own, and that is the one that has failed. */
+  readonly isRelayed: boolean;
+  /** What has stopped it, or the last request that was sent for it. An error page may have no failure behind it. */
+  readonly failure: Failure | undefined;
+  /** The reason for that failure, where the cluster shows one. */
+  readonly cause: RequestCause | undefined;
+  /** What was called does not exist, or is a Service that selects no pod and none that is about to be created. */
+  readonly lacking: 'no-service' | 'no-gateway' | 'no-match' | undefined;
 }

@@ -9,9 +9,9 @@ import { speakerAt } from '../narrate/speakers.ts';
 import { readyIn } from '../narrate/statuses.ts';
 import { Causes } from './causes.ts';
 import type { Happening, What, Write } from './happening.ts';
+import { type Asked, RequestLog } from './requests.ts';
 
-export interface Witnessed {
-  readonly kernel: Kernel;
+export interface Witnessed extends Asked {
   store(): { readonly revision: number } | undefined;
 }
 
@@ -23,6 +23,7 @@ export class Witness {
   private readonly cluster: Witnessed;
   private readonly kernel: Kernel;
   private readonly causes: Causes;
+  private readonly requests: RequestLog;
   /** Earlier writes belong to the past, even if an API server hears of them only now. */
   private firstRevision: number;
   /** The newest revision of each of etcd's keys. Each of several API servers hears of every write. */
@@ -39,6 +40,7 @@ export class Witness {
     this.cluster = cluster;
     this.kernel = kernel;
     this.causes = new Causes(kernel);
+    this.requests = new RequestLog(cluster, previous?.requests);
     this.firstRevision = previous?.firstRevision ?? this.revision;
     this.heard = new Map(previous?.heard);
     this.committedAt = [...(previous?.committedAt ?? [undefined])];
@@ -63,6 +65,13 @@ export class Witness {
 
   /** Call it with every message that is delivered. */
   see(message: Message): readonly Happening[] {
+    const seen = this.broughtBy(message);
+    const traffic = this.requests.look();
+    if (traffic) seen.push({ what: 'traffic', at: this.kernel.now, message, by: 'users', isRoutine: true, traffic });
+    return seen;
+  }
+
+  private broughtBy(message: Message): Happening[] {
     const { body, dueAt: at, from, periodic } = message;
     const seen = this.acts();
     this.noteCommits(message);
@@ -105,7 +114,7 @@ export class Witness {
   private written(event: EtcdEvent, message: Message): Happening {
     const { kv, prev, cause } = event;
     const observation = classifyWrite(event, this.kernel, message.to) ?? { by: message.to };
-    const { what, change, by, actor, key = '', before, object: after } = observation;
+    const { what, change, presence, by, actor, key = '', before, object: after } = observation;
     const write: Write = {
       at: this.committedAt[kv.modRevision - this.firstRevision] ?? message.sentAt,
       message: cause,
@@ -113,6 +122,7 @@ export class Witness {
       key,
       revision: kv.modRevision,
       change,
+      presence,
       who: (componentOf(by).endsWith('controller-manager') && actor) || speakerAt(by),
       isByUser: componentOf(by) === 'kubectl',
       object: kv.value,
@@ -120,6 +130,7 @@ export class Witness {
       after,
       replaced: prev ?? undefined,
     };
+    this.requests.note(write);
     const isRoutine = what === undefined || message.periodic;
     const about = { at: message.dueAt, message, write, causeId: cause, isRoutine };
     const happening = { ...observation, ...about, what: what ?? 'object-changed' };

@@ -29,6 +29,8 @@ export interface Observation {
   readonly object?: KubernetesObject;
   readonly before?: KubernetesObject;
   readonly milestone?: Milestone;
+  readonly presence?: Presence;
+  readonly lead?: Lead;
   /** The machine on which it happened. */
   readonly host?: string;
   /** A name or a reason, as Kubernetes wrote it. */
@@ -38,6 +40,15 @@ export interface Observation {
   readonly wasReady?: number;
   /** What a step says of requests, or of a machine's news. */
   readonly fact?: BeatFact;
+}
+
+/** A node was Ready and no longer is, is Ready again, or is Ready for the first time since it has registered. */
+export type Presence = 'lost' | 'back' | 'first';
+
+/** A component has won its election on that machine. `from` is the machine that still held the Lease. */
+export interface Lead {
+  readonly host: string;
+  readonly from?: string;
 }
 
 /** What a story is made of: committed writes, calls on nodes, and what went wrong. */
@@ -106,5 +117,7 @@ export type What =
   | 'planned'
   /** Users begin to ask, or stop. */
   | 'users'
+  /** Some of their requests have ended. */
+  | 'traffic'
   /** Their requests fare otherwise than before; no message brings that. */
   | 'requests';

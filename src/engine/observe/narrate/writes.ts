@@ -1,4 +1,4 @@
-import { conditionOf } from '../../../model/api/conditions.ts';
+import { conditionOf, isReady } from '../../../model/api/conditions.ts';
 import type {
   Deployment,
   EndpointSlice,
@@ -12,6 +12,7 @@ import { controllerOf, type KubernetesObject } from '../../../model/api/object.t
 import type { Fact, Speaker } from '../../../words/facts.ts';
 import { distinctKindOf } from '../../api/kinds/index.ts';
 import { milestoneOf } from './milestones.ts';
+import type { Presence } from './observation.ts';
 import { ofPod } from './pods.ts';
 import { imagesOf, readyIn, startsDeletion } from './statuses.ts';
 import { WORKLOAD_WRITES } from './workloads.ts';
@@ -67,12 +68,8 @@ function ofLease({ who, before, after }: Write<Lease>): Meaning {
   if (after?.metadata.namespace !== 'kube-system' || holder === was) return QUIET;
   const lease = after.metadata.name;
   if (!holder) return { what: undefined, caption: { say: 'lease-returned', who, lease } };
-  const from = was && { from: hostOfHolder(was) };
-  return {
-    what: 'leader-chosen',
-    detail: lease,
-    caption: { say: 'lease-taken', who, host: hostOfHolder(holder), lease, ...from },
-  };
+  const lead = { host: hostOfHolder(holder), ...(was && { from: hostOfHolder(was) }) };
+  return { what: 'leader-chosen', detail: lease, lead, caption: { say: 'lease-taken', who, lease, ...lead } };
 }
 
 /** An identity in an election is the host's name and a uuid. */
@@ -87,19 +84,29 @@ function ofEvent({ before, after }: Write<Event>): Meaning {
 
 function ofNode({ who, before, after }: Write<Node>): Meaning | undefined {
   if (after === undefined) return undefined;
-  if (before === undefined) return { what: 'node-joined', caption: { say: 'node-registered', who } };
+  const presence = presenceOf(before, after);
+  if (before === undefined) return { what: 'node-joined', presence, caption: { say: 'node-registered', who } };
   const node = after.metadata.name;
   const is = conditionOf(after, 'Ready');
   if (is !== undefined && conditionOf(before, 'Ready')?.status !== is.status) {
     const what = is.status === 'Unknown' ? 'node-silent' : is.status === 'True' ? 'node-ready' : 'node-unready';
-    if (what !== 'node-unready') return { what, caption: { say: what, who, node } };
-    return { what, detail: is.message, caption: { say: what, who, node, message: is.message ?? is.reason ?? '' } };
+    if (what !== 'node-unready') return { what, presence, caption: { say: what, who, node } };
+    const message = is.message ?? is.reason ?? '';
+    return { what, presence, detail: is.message, caption: { say: what, who, node, message } };
   }
   const isClosed = after.spec?.unschedulable === true;
   if (isClosed !== (before.spec?.unschedulable === true))
     return { caption: { say: isClosed ? 'node-cordoned' : 'node-uncordoned', who, node } };
   const caption = taintFact(who, before, after);
   return caption ? { what: 'node-tainted', caption } : QUIET;
+}
+
+function presenceOf(before: Node | undefined, after: Node): Presence | undefined {
+  const wasReady = before !== undefined && isReady(before);
+  if (wasReady === isReady(after)) return undefined;
+  if (wasReady) return 'lost';
+  const since = conditionOf(before, 'Ready')?.lastTransitionTime ?? '';
+  return since <= (before?.metadata.creationTimestamp ?? '') ? 'first' : 'back';
 }
 
 function taintFact(who: Speaker, old: Node, object: Node): Fact | undefined {

@@ -1,14 +1,6 @@
-import { conditionOf, readyOf } from '../../../model/api/conditions.ts';
-import type {
-  ContainerStatus,
-  Deployment,
-  Event,
-  Lease,
-  Node,
-  Pod,
-  Service,
-} from '../../../model/api/generated/types.ts';
-import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { readyOf } from '../../../model/api/conditions.ts';
+import type { ContainerStatus, Deployment, Event, Node, Pod, Service } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { podState, statusesOf } from '../../../model/pods/pod-status.ts';
@@ -235,13 +227,14 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- nodes, and the parts that run the cluster ---
   silent: ({ list }) => ({ say: 'nodes-silent', nodes: list.map(nameIn) }),
-  back: ({ list }) => ({ say: list.every(isReadyAtLast) ? 'nodes-ready' : 'nodes-back', nodes: list.map(nameIn) }),
+  back: ({ list }) => ({
+    say: list.every(({ presence }) => presence === 'first') ? 'nodes-ready' : 'nodes-back',
+    nodes: list.map(nameIn),
+  }),
   joined: ({ list }) => ({ say: 'nodes-joined', nodes: list.map(nameIn) }),
   unwell: ({ list }) => ({ say: 'node-unwell', node: nameIn(list[0] as Happening), why: list[0]?.detail }),
   leader: ({ list }) => {
-    const holderOf = (lease: KubernetesObject | undefined): string =>
-      (lease as Lease | undefined)?.spec?.holderIdentity?.split('_')[0] ?? '';
-    const isAgain = list.every(({ before, object }) => holderOf(before) === holderOf(object));
+    const isAgain = list.every(({ lead }) => lead?.from === lead?.host);
     const isFirst = list.every(({ before }) => before === undefined);
     return { say: 'leaders-chosen', who: distinct(list, ({ by }) => by), isAgain, isFirst };
   },
@@ -373,9 +366,3 @@ const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; re
   (pod === undefined ? [] : statusesOf(pod)).flatMap(
     ({ state, lastState }) => state?.terminated ?? lastState?.terminated ?? [],
   );
-
-/** The node has not been ready since it was registered. */
-function isReadyAtLast({ before }: Happening): boolean {
-  const ready = conditionOf(before as Node | undefined, 'Ready');
-  return ready === undefined || (ready.lastTransitionTime ?? '') <= (before?.metadata.creationTimestamp ?? '');
-}

@@ -1,4 +1,5 @@
 import type { Happening } from '../happenings/happening.ts';
+import { isIn } from './categories.ts';
 
 /** How long the consequences of a group still belong to it. kube-proxy writes rules once a second. */
 export const FOLLOWS_MS = 1_100;
@@ -94,13 +95,19 @@ export class Grouper<Topic> {
     group.action ??= action;
     group.addedAt = at;
     if (!isAftermath) group.last = at;
-    if (happening.what === 'pod-made' || happening.what === 'pod-placed') this.keepPullsAfter(group);
+    if (happening.what === 'pod-made' || happening.what === 'pod-placed')
+      this.keepAfter(group, ({ what }) => what === 'image-asked');
+    if (happening.what === 'rules-written' && !isAftermath)
+      this.keepAfter(group, ({ fact }) => isIn('served', fact?.say));
   }
 
-  /** The first of many pods need their images while the last ones are still being made, but a cause is told first. */
-  private keepPullsAfter({ first, last }: Open<Topic>): void {
+  /**
+   * A cause is told first, although its effects begin before it is complete. The first of many pods need their images while
+   * the last ones are still being made, and the first rules serve users while others are still being written.
+   */
+  private keepAfter({ first, last }: Open<Topic>, isEffect: (first: Happening) => boolean): void {
     for (const group of this.open)
-      if (group.first > first && group.list[0]?.what === 'image-asked') Object.assign(group, { last, addedAt: last });
+      if (group.first > first && isEffect(group.list[0] as Happening)) Object.assign(group, { last, addedAt: last });
   }
 
   /** Virtual time at which the next group is complete, if nothing more comes. */

@@ -1,11 +1,10 @@
-import type { ActiveFault } from '../../../model/cluster.ts';
 import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
 import type { Happening } from '../happenings/happening.ts';
-import { Witness } from '../happenings/witness.ts';
+import { Witness, type Witnessed } from '../happenings/witness.ts';
 import { hasLooseEnds, unfinishedIn } from './apps.ts';
+import { isIn } from './categories.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import { answeredTopic, mainTopic } from './main-steps.ts';
@@ -14,7 +13,7 @@ import { OldFailures } from './old-failures.ts';
 import { Outline } from './outline.ts';
 import { partsTopic } from './parts.ts';
 import { PeriodicWork } from './periodic-work.ts';
-import { type Asked, RequestWatch } from './requests.ts';
+import { RequestWatch, type Watched } from './requests.ts';
 import { type Store, StoryContext } from './scene.ts';
 import { Teller } from './teller.ts';
 import { THREADS } from './threads/index.ts';
@@ -41,12 +40,9 @@ const ASK_AGAIN_MS = 1_000;
 export type End = 'settled' | 'retries';
 
 /** What a look needs of the cluster that it runs. */
-export interface StoryCopy extends Store, Asked {
-  readonly kernel: Kernel;
-  readonly now: number;
+export interface StoryCopy extends Store, Watched, Omit<Witnessed, keyof Store> {
   readonly settled: boolean;
   readonly isTypedIn: boolean;
-  readonly faults: readonly ActiveFault[];
   readonly nextFaultAt: number | undefined;
   advanceTo(target: number, stop: (message: Message) => boolean): boolean;
 }
@@ -166,7 +162,7 @@ export class Lookahead {
     const { now } = this.cluster;
     // A command that still runs would otherwise end the story before the eviction has become a step.
     if (isEvictionTimer(message)) this.newsAt = now;
-    const fact = this.requests.see();
+    const fact = this.requests.see(happenings.findLast(({ traffic }) => traffic)?.traffic);
     if (fact !== undefined) this.hear({ what: 'requests', at: now, message, by: 'users', fact });
     this.takeNews();
     if (!this.cluster.settled) this.settledAt = undefined;
@@ -303,9 +299,7 @@ export class Lookahead {
     // What is only tried again takes no time to tell.
     this.teller.end(last, end === 'retries' ? undefined : now, isCutShort);
     const { changes, endsAt, cluster } = this;
-    // These endings sum up the retries that follow them.
-    const ending = this.beats.at(-1)?.fact.say;
-    if (ending === 'only-retries' || ending === 'app-stuck') while ((changes.at(-1) ?? 0) > endsAt) changes.pop();
+    if (isIn('sums-up-retries', this.beats.at(-1)?.fact.say)) while ((changes.at(-1) ?? 0) > endsAt) changes.pop();
     if (cluster.isTypedIn || this.periodicWork.exists) changes.push(cluster.now + ROUND_MS);
   }
 }

@@ -3,13 +3,12 @@ import { hostOf } from '../../kernel/types.ts';
 import type { Happening } from '../happenings/happening.ts';
 import { AddOn } from './add-on.ts';
 import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
+import { isIn, type Say } from './categories.ts';
 import { actionOf, FOLLOWS_MS, type Group } from './group.ts';
-import { appsOf, distinct } from './lists.ts';
+import { appsOf, distinct, nameIn } from './lists.ts';
 import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import type { Thread } from './threads/thread.ts';
 import type { Topic } from './topic.ts';
-
-type Say = BeatFact['say'];
 
 /** The most main steps of a Deployment with its Service that starts well, of anything larger, and of a lost worker. */
 const MOST_STEPS = { deployment: 11, app: 14, outage: 14 } as const;
@@ -25,46 +24,6 @@ const AFTERMATH_MS = 60_000;
 /** After a large manifest, each of these is one step for all of its workloads. */
 const TOLD_TOGETHER: readonly Topic[] = ['sets', 'made', 'placed'];
 
-const READINESS: ReadonlySet<Say> = new Set(['pods-ready', 'apps-ready', 'members-ready']);
-const STARTING: ReadonlySet<Say> = new Set([
-  'set-made',
-  'sets-made',
-  'pods-made',
-  'apps-pods-made',
-  'pods-placed',
-  'images-fetched',
-  'containers-started',
-  'rules-written',
-]);
-/** Why something does not start matters more than how it would have gone on. */
-const TROUBLES: ReadonlySet<Say> = new Set([
-  'pods-unplaced',
-  'pod-lacks-storage',
-  'claim-stuck',
-  'image-missing',
-  'container-crashed',
-  'starts-delayed',
-  'refused',
-  'cloud-says-no',
-  'gateway-stuck',
-  'route-refused',
-]);
-/** The last step gives the reason if it lasts, and otherwise it was no trouble. */
-const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
-/** Told at the very end, whatever came before. */
-const CLOSING: ReadonlySet<Say> = new Set(['objects-refused', 'calls-broken']);
-/** The outcome cannot be understood without these. */
-const DECISIVE: ReadonlySet<Say> = new Set(['owner-changed', 'change-undone', 'taint-evicts']);
-/** A node that comes or goes is always worth a step of its own. */
-const OF_NODE_AUTOSCALER: ReadonlySet<Say> = new Set([
-  'nodes-ordered',
-  'no-node-added',
-  'machine-launched',
-  'node-unneeded',
-  'node-stays',
-  'node-removal-begins',
-  'machine-terminated',
-]);
 const OUTAGES: ReadonlySet<string> = new Set([
   'node-power-off',
   'node-reboot',
@@ -181,20 +140,18 @@ export class Outline {
   /** What is said of a group after so many steps; undefined when the outline leaves it out. */
   edit(fact: BeatFact, group: Group<Topic>, steps: number): BeatFact | undefined {
     if (fact.say === 'autoscaler-blind' && this.addOn?.isStarting) return undefined;
-    if (fact.say === 'broken' || fact.say === 'zone-lost')
-      this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
+    if (group.list[0]?.what === 'fault') this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
     const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;
     if (isOver && !this.plan?.isOutage) this.plan = undefined;
     if (this.hasOverlap) this.makeRoomFor(fact, group, steps);
     const { plan } = this;
     if (plan === undefined) return fact;
-    if (DECISIVE.has(fact.say) || this.isOfAnotherAction(group)) {
+    if (isIn('decisive', fact.say) || this.isOfAnotherAction(group)) {
       this.plan = { ...plan, limit: plan.limit + 1 };
       return fact;
     }
-    if (OF_NODE_AUTOSCALER.has(fact.say)) {
-      // The pods that move to another node are scheduled and started like the first ones.
-      const movesPods = fact.say === 'machine-launched' || fact.say === 'node-removal-begins';
+    if (isIn('node-autoscaler', fact.say)) {
+      const movesPods = isIn('moves-pods', fact.say);
       if (movesPods) this.told.clear();
       this.plan = movesPods
         ? { ...plan, limit: steps + MOST_STEPS.deployment, reserved: [] }
@@ -202,15 +159,15 @@ export class Outline {
       return fact;
     }
     if (this.isBesideThePoint(fact.say, plan)) return undefined;
-    if (TROUBLES.has(fact.say)) this.readyAt = undefined;
-    if (READINESS.has(fact.say) && areReady(plan.apps, this.scene)) {
+    if (isIn('trouble', fact.say)) this.readyAt = undefined;
+    if (isIn('readiness', fact.say) && areReady(plan.apps, this.scene)) {
       const isNews = this.readyAt === undefined && !this.told.has('pods-ready');
       this.readyAt ??= group.last;
       if (!isNews) return undefined;
       this.told.add('pods-ready');
       return plan.apps.length > 1 ? readinessOf(plan.apps, this.scene) : fact;
     }
-    const said = READINESS.has(fact.say) && plan.apps.length > 1 ? readinessOf(plan.apps, this.scene) : fact;
+    const said = isIn('readiness', fact.say) && plan.apps.length > 1 ? readinessOf(plan.apps, this.scene) : fact;
     if (!this.admits(said.say, plan, steps)) return undefined;
     this.told.add(said.say);
     return said;
@@ -224,16 +181,19 @@ export class Outline {
   /** Until a lost node is noticed, the start of an earlier act's pods would read as a recovery from that loss. */
   private isBesideThePoint(say: Say, { isOutage, reserved }: Plan): boolean {
     const isUnnoticed = isOutage && reserved.includes('nodes-silent') && !this.told.has('nodes-silent');
-    return isUnnoticed && this.unfinished.length > 0 && (STARTING.has(say) || READINESS.has(say));
+    return isUnnoticed && this.unfinished.length > 0 && (isIn('starting', say) || isIn('readiness', say));
   }
 
   /** Where acts overlap, each node that is lost or given up gets its steps, whatever has been told of others. */
   private makeRoomFor(fact: BeatFact, { list }: Group<Topic>, steps: number): void {
     const { plan, scene, told } = this;
     if (plan === undefined || told.has('evictions-begin')) return;
-    if (fact.say !== 'nodes-silent' && fact.say !== 'pods-given-up') return;
-    const ofNodes = fact.say === 'nodes-silent' ? fact.nodes.flatMap((node) => scene.podsOn(node)) : [];
-    const hit = fact.say === 'nodes-silent' ? ofNodes.map((pod) => scene.appOf(keyOf(pod), pod)) : appsOf(list, scene);
+    if (!isIn('node-lost', fact.say)) return;
+    const hit = list.flatMap((one) =>
+      one.what === 'node-silent'
+        ? scene.podsOn(nameIn(one)).map((pod) => scene.appOf(keyOf(pod), pod))
+        : appsOf([one], scene),
+    );
     const apps = joined(
       plan.apps,
       hit.filter(({ wanted }) => wanted !== undefined),
@@ -245,7 +205,7 @@ export class Outline {
 
   private admits(say: Say, plan: Plan, steps: number): boolean {
     if (say === 'outside-told' && !plan.isOutage) return steps < plan.limit - 1;
-    if (this.told.has(say) || PASSING.has(say) || say === 'pods-ready' || say === 'members-ready') return false;
+    if (this.told.has(say) || isIn('passing', say) || say === 'pods-ready' || say === 'members-ready') return false;
     const hasReadyPods = this.told.has('pods-ready') || this.told.has('apps-ready');
     if (say === 'pods-given-up' && this.told.has('evictions-begin')) return false;
     if (say === 'rules-written' && !hasReadyPods && !this.told.has('endpoints-listed')) return false;
@@ -254,8 +214,8 @@ export class Outline {
       return false;
     if (say === 'images-fetched' && (plan.isOutage || this.told.has('containers-started'))) return false;
     const taken = steps + (this.readyAt === undefined ? 1 : 0);
-    if (TROUBLES.has(say) && !plan.isOutage)
-      return taken + plan.reserved.filter((one) => CLOSING.has(one)).length < MOST_STEPS.app;
+    if (isIn('trouble', say) && !plan.isOutage)
+      return taken + plan.reserved.filter((one) => isIn('closing', one)).length < MOST_STEPS.app;
     if (plan.reserved.includes(say)) return taken < plan.limit;
     return taken + plan.reserved.filter((one) => !this.told.has(one)).length < plan.limit;
   }

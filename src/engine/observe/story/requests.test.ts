@@ -1,9 +1,10 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Beat } from '../../../model/protocol/story.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { createCluster } from '../../index.ts';
 import { perform } from '../../inputs/acts/acts.ts';
 import { lookAhead, wordsOf } from '../../testing/stories.ts';
+import { RequestLog } from '../happenings/requests.ts';
 import { lostShareOf, RequestWatch } from './requests.ts';
 
 /** With the number of requests that each of its pods has lost. */
@@ -26,8 +27,9 @@ it('blames a selector that matches no pod, whose Service refuses curl at once be
   perform(cluster, { act: 'ask', users: { to: 'http://kind-worker2:30540', perSecond: 10 } });
   cluster.advance(10_050);
   const watch = new RequestWatch(cluster);
+  const log = new RequestLog(cluster);
   cluster.advance(3_000);
-  watch.see();
+  watch.see(log.look());
   expect(watch.sum(cluster.now)).toMatchObject({ because: 'no-match' });
   const before = cluster.now;
   expect(cluster.run('curl -m 5 kind-worker2:30540').status).toBe(7);
@@ -41,27 +43,13 @@ it('says that a Service with a wrong selector lacks endpoints, because its pods 
   cluster.ask({ to: 'Service/default/web', perSecond: 10 });
   cluster.advance(3_000);
   const watch = new RequestWatch(cluster);
+  const log = new RequestLog(cluster);
   cluster.run('kubectl set selector svc web app=webs');
   const facts = Array.from({ length: 8 }, () => {
     cluster.advance(1_000);
-    return watch.see() ?? [];
+    return watch.see(log.look()) ?? [];
   }).flat();
   expect(wordsOf({ fact: facts[0] } as Beat)).toContain('The Service has no ready endpoints.');
-});
-
-it('still finds the cause when its first look was stopped by a part that had not been downloaded', () => {
-  const cluster = createCluster({ seed: 1 });
-  cluster.run('kubectl create service nodeport web --tcp=80 --node-port=30540');
-  cluster.advance(3_000);
-  const watch = new RequestWatch(cluster);
-  perform(cluster, { act: 'ask', users: { to: 'http://kind-worker2:30540', perSecond: 10 } });
-  cluster.advance(1_000);
-  vi.spyOn(cluster, 'follow').mockImplementationOnce(() => {
-    throw new Error('not loaded');
-  });
-  expect(() => watch.see()).toThrow('not loaded');
-  watch.see();
-  expect(watch.sum(cluster.now)).toMatchObject({ because: 'no-match' });
 });
 
 it('names both apps of a failing call, and counts its failures only beside a step about their cause', () => {
@@ -75,11 +63,12 @@ it('names both apps of a failing call, and counts its failures only beside a ste
   cluster.ask({ to: 'Service/default/web', perSecond: 10, followsCalls: true });
   cluster.advance(3_000);
   const watch = new RequestWatch(cluster);
+  const log = new RequestLog(cluster);
   const from = cluster.now;
   cluster.run('kubectl scale deploy/api --replicas=0');
   const facts = Array.from({ length: 8 }, () => {
     cluster.advance(1_000);
-    return watch.see() ?? [];
+    return watch.see(log.look()) ?? [];
   }).flat();
   expect(facts).toMatchObject([{ say: 'requests-fail', caller: 'web', callee: 'api' }]);
   expect(wordsOf({ fact: facts[0] } as Beat)).toContain('Calls from web to api fail.');

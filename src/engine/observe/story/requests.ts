@@ -1,34 +1,21 @@
-import type { Service } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isIdle } from '../../../model/network/service-workloads.ts';
-import { keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { says } from '../../../model/says.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
-import type {
-  CallTally,
-  EndpointTally,
-  Failure,
-  FollowedRequest,
-  RequestLike,
-  Tally,
-  UsersView,
-} from '../../../model/views/users.ts';
+import type { EndpointTally, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted, FailedCall } from '../../../words/beat-facts.ts';
 import { wantedBy } from '../../packets/target.ts';
+import { rejectingServiceOf } from '../diagnosis/cause.ts';
+import type { Loss, Traffic } from '../happenings/happening.ts';
+import { isIn } from './categories.ts';
 import { distinct } from './lists.ts';
 
-/** What has to be asked of a cluster to tell how its users fare. */
-export interface Asked {
+/** The users as the page shows them, with whom a story has to agree. */
+export interface Watched {
   readonly now: number;
   readonly isAsked: boolean;
   users(): readonly UsersView[];
-  usersTotal(): Tally;
   shownTotal(names?: readonly string[]): Tally;
-  get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
-  list(kind: string, namespace?: string): readonly KubernetesObject[];
-  follow(which: RequestLike): FollowedRequest | undefined;
 }
 
 /** All requests that had ended by a moment. */
@@ -42,12 +29,8 @@ const WATCH = { leastMs: 2_500, requests: 12, mostMs: 10_000 } as const;
 const MISSED_FAILURES = 11.5;
 /** So long after a failure, it is worth looking whether that was the last. */
 const QUIET_MS = 500;
-/** A request that begins to hang changes no total. Looking for those is costly, so it is done only this often. */
-const HANGING_MS = 100;
 /** Of more pods than these some may not have been asked lately, so that their number is not known. */
 const FEW_PODS = 6;
-
-const UNSERVED: RequestLike = { isBad: true, asUsersSee: true };
 
 const between = (from: Counted, to: Counted): Counted => ({
   requests: to.requests - from.requests,
@@ -59,36 +42,33 @@ const podsAskedBy = ({ endpoints }: UsersView): EndpointTally[] => endpoints.fil
 /** The name of the Service, Gateway or host that they call. */
 const targetOf = ({ spec }: UsersView): string => spec.host ?? wantedBy(spec).host;
 
-/** What has stopped the request itself, or the last of the calls that were made for it. */
-function rootFailureOf({ failure, calls }: FollowedRequest): Failure | undefined {
-  const call = failure?.because === 'call-failed' ? calls?.find(({ to }) => to === failure.service) : undefined;
-  return call ? rootFailureOf(call.request) : failure;
+/** Why a request has failed, as its user sees it. Of what an app does for it, only a call to another app has a name. */
+function reasonOf({
+  call,
+  isRelayed,
+  failure,
+  lacking,
+  status,
+}: Loss): FailedCall & { because?: string; status?: number } {
+  if (call) return { because: 'call-failed', status, caller: splitKey(call.from).name, callee: splitKey(call.to).name };
+  if (isRelayed) return { status };
+  // A rule that belongs to no Service says nothing about ready pods.
+  if (failure?.because === 'rejected' && failure.service === undefined) return { because: 'dropped', status };
+  return { because: lacking && lacking !== 'no-match' ? lacking : causeOfFailure(failure), status };
 }
 
-const namesOf = (call: { readonly from: string; readonly to: string } | undefined): FailedCall =>
-  call ? { caller: splitKey(call.from).name, callee: splitKey(call.to).name } : {};
-
-function failedCallOf({ failure, calls }: Partial<FollowedRequest> = {}): FailedCall {
-  return namesOf(failure?.because === 'call-failed' ? calls?.find(({ to }) => to === failure.service) : undefined);
+/** In hindsight, a story also says what was behind it. */
+function pastReasonOf(loss: Loss): ReturnType<typeof reasonOf> {
+  const { call, isRelayed, cause, lacking } = loss;
+  const because = cause?.is === 'stopping' ? 'pod-stopping' : lacking;
+  return { ...reasonOf(loss), ...(because && !call && !isRelayed && { because }) };
 }
 
 /** Whether a step tells of what has stopped a request: a node that cannot be reached, or the pods of a Service without a ready one. */
-function explains({ fact, objects }: Pick<Beat, 'fact' | 'objects'>, failure: Failure): boolean {
-  if (failure.because === 'no-power' || failure.because === 'wire-cut')
-    return says(
-      fact,
-      'node-closed',
-      'node-opened',
-      'nodes-joined',
-      'nodes-silent',
-      'nodes-back',
-      'nodes-ready',
-      'node-unwell',
-      'node-tainted',
-    );
-  if (failure.because !== 'rejected' && failure.because !== 'no-backend') return false;
-  const [namespace = '', name = ''] = failure.service?.split('/') ?? [];
-  return objects.includes(keyOf('Service', namespace, name));
+function explains({ fact, objects }: Pick<Beat, 'fact' | 'objects'>, { failure }: Loss): boolean {
+  if (failure?.because === 'no-power' || failure?.because === 'wire-cut') return isIn('node-state', fact.say);
+  const isTurnedAway = failure?.because === 'rejected' || failure?.because === 'no-backend';
+  return isTurnedAway && objects.includes(rejectingServiceOf(failure) ?? '');
 }
 
 /** One in so many pods loses its requests. That is also the share of requests only if it is the same for every caller. */
@@ -102,7 +82,7 @@ export function lostShareOf(users: readonly UsersView[]): number | undefined {
 
 /** Watches the counts of users while a story is found, and says when they begin to be answered, to fail, or to be well again. */
 export class RequestWatch {
-  private readonly cluster: Asked;
+  private readonly cluster: Watched;
   private readonly samples: Sample[];
   /** The users whose pod was gone before the story began: that their requests fail is no news. */
   private readonly withoutSender: readonly string[];
@@ -112,35 +92,31 @@ export class RequestWatch {
   /** Just before what is being watched began, and just after the last failure. */
   private since: Sample | undefined;
   private failed: Sample;
+  private latest: Sample;
   /** Whether failures were told as they happened. */
   hasToldFailures = false;
   private hasTold = false;
-  /** Why the last request failed that was looked at, and when that was. */
-  private cause: FailedCall & { because?: string; status?: number } = {};
-  /** What has stopped each of the requests that were looked at. */
-  private readonly obstacles: { readonly at: number; readonly failure: Failure }[] = [];
-  private causeAt = Number.NEGATIVE_INFINITY;
+  private readonly losses: (Loss & { readonly at: number })[] = [];
   /** How many requests had ended when the users' own figures were last read, which is costly. */
   private checked = -1;
   /** Since when the figure beside the users has said that all are served, after the last failure. */
   private servedAt: number | undefined;
   /** How many have failed since that began. A lost request may still be answered, so the total can fall meanwhile. */
   private failures = 0;
-  /** The last sample that was really taken, and the sum of the totals then. */
-  private taken: { readonly sample: Sample; readonly ended: number } | undefined;
 
-  constructor(cluster: Asked) {
+  constructor(cluster: Watched) {
     this.cluster = cluster;
     const users = cluster.users();
     this.withoutSender = users.flatMap(({ name, isAsking, failure }) =>
       !isAsking && failure?.because === 'no-sender' ? name : [],
     );
     this.answeredBefore = new Map(users.map(({ name, total }) => [name, total.answered]));
-    const first = this.sample();
+    const first = this.sampleOf(cluster.shownTotal());
     const lately = users.flatMap(({ seconds, isAsking }) => (isAsking ? seconds.slice(-3) : []));
     const fails = lately.some((second) => unservedOf(second) > 0);
     this.samples = [first];
     this.failed = first;
+    this.latest = first;
     this.state = fails ? 'failing' : lately.some(({ answered }) => answered > 0) ? 'well' : 'new';
     this.since = fails ? first : undefined;
   }
@@ -150,16 +126,14 @@ export class RequestWatch {
     return this.since !== undefined || (this.state === 'new' && this.cluster.isAsked);
   }
 
-  /** Looks at the counts; what there is to tell now, if anything. */
-  see(): BeatFact | undefined {
+  /** Call it after every message, with what the witness has seen of requests. It says what there is to tell now, if anything. */
+  see(traffic: Traffic | undefined): BeatFact | undefined {
     const before = this.samples.at(-1) as Sample;
-    const now = this.sample();
+    this.latest = traffic ? this.sampleOf(traffic.total) : this.latest;
+    const now = { ...this.latest, at: this.cluster.now };
     const hasFailed = now.unanswered > before.unanswered;
-    // This comes before any change, because it stops the work if a part of the engine has yet to be downloaded.
-    if (hasFailed && now.at - this.causeAt >= WATCH.leastMs) {
-      this.findCause();
-      this.causeAt = now.at;
-    }
+    for (const loss of traffic?.losses ?? [])
+      if (!this.withoutSender.includes(loss.users)) this.losses.push({ ...loss, at: now.at });
     if (now.requests !== before.requests) this.samples.push(now);
     if (hasFailed) {
       this.failed = now;
@@ -168,9 +142,10 @@ export class RequestWatch {
     }
     if (hasFailed || (this.state === 'new' && now.requests > before.requests)) this.since ??= { ...before, at: now.at };
     if (this.since === undefined) return undefined;
-    const fact = this.state === 'failing' ? this.healed(this.since, now) : this.changed(this.since, now);
+    const wasFailing = this.state === 'failing';
+    const fact = wasFailing ? this.healed(this.since, now) : this.changed(this.since, now);
     this.hasTold ||= fact !== undefined;
-    this.hasToldFailures ||= fact !== undefined && fact.say !== 'requests-answered';
+    this.hasToldFailures ||= fact !== undefined && (wasFailing || this.state === 'failing');
     return fact;
   }
 
@@ -184,15 +159,16 @@ export class RequestWatch {
   /** The same, to be said beside a step. Failures are left out if they would seem to have a cause that is not theirs. */
   beside(step: Pick<Beat, 'fact' | 'objects' | 'from' | 'to'>): Counted | undefined {
     const counted = this.during(step.from, step.to);
-    const seen = this.obstacles.filter(({ at }) => at >= step.from - WATCH.leastMs && at <= step.to);
-    return counted?.unanswered === 0 || seen.some(({ failure }) => explains(step, failure)) ? counted : undefined;
+    const seen = this.losses.filter(({ at }) => at >= step.from - WATCH.leastMs && at <= step.to);
+    return counted?.unanswered === 0 || seen.some((loss) => explains(step, loss)) ? counted : undefined;
   }
 
   /** What all of a story has cost the users, unless that has been told on the way. */
   sum(until: number): BeatFact | undefined {
     const counted = this.during(0, until);
     if (counted === undefined || this.hasToldFailures) return undefined;
-    if (counted.unanswered > 0) return { say: 'requests-counted', ...counted, ...this.cause };
+    const loss = this.losses.findLast(({ at }) => at <= until);
+    if (counted.unanswered > 0) return { say: 'requests-counted', ...counted, ...(loss && pastReasonOf(loss)) };
     if (this.hasTold || counted.requests < WATCH.requests) return undefined;
     const answered = this.cluster
       .users()
@@ -207,79 +183,11 @@ export class RequestWatch {
     return this.state === 'failing' ? (this.since?.at ?? 0) : this.failed.at;
   }
 
-  /** It is looked up at once, because only now does the cluster show whether the pod is stopping. */
-  private findCause(): void {
-    if (this.isOnlyHanging) {
-      const { lostCall } = this;
-      this.cause = { because: 'call-failed', ...namesOf(lostCall) };
-      this.noteObstacle(lostCall?.lostBy);
-      return;
-    }
-    const request = this.cluster.follow(UNSERVED);
-    const { failure, status, about } = request ?? {};
-    this.noteObstacle(request && rootFailureOf(request));
-    const isOfPod = typeof about === 'object' && about.kind === 'Pod' && failure?.because !== 'no-sender';
-    const pod = isOfPod ? this.cluster.get('Pod', about.namespace ?? null, about.name) : undefined;
-    // An address that no pod has any more is that of one which has stopped, unless a fault has frozen the rules.
-    const isGone = failure?.because === 'nobody-there' && about === undefined;
-    const isStopping = isGone || (isOfPod && (pod === undefined || pod.metadata.deletionTimestamp !== undefined));
-    const because = this.selectsNothing(failure) ? 'no-match' : this.causeOf(failure);
-    this.cause = { because: isStopping ? 'pod-stopping' : because, status, ...failedCallOf(request) };
-  }
-
-  private noteObstacle(failure: Failure | undefined): void {
-    if (failure) this.obstacles.push({ at: this.cluster.now, failure });
-  }
-
-  private get lostCall(): CallTally | undefined {
-    return this.cluster
-      .users()
-      .flatMap(({ calls = [] }) => calls)
-      .find(({ lostBy }) => lostBy);
-  }
-
-  /** A request finds no address also when what it asks for does not exist. */
-  private causeOf(failure: Failure | undefined): string | undefined {
-    // A rule that belongs to no Service says nothing about ready pods.
-    if (failure?.because === 'rejected' && failure.service === undefined) return 'dropped';
-    if (failure?.because !== 'no-address') return causeOfFailure(failure);
-    const { kind, namespace, name } = splitKey(failure.name);
-    if (this.cluster.get(kind, namespace, name) !== undefined) return failure.because;
-    return kind === 'Gateway' ? 'no-gateway' : 'no-service';
-  }
-
-  /** Whether some requests hang on a call that was lost. */
-  private get isHanging(): boolean {
-    return this.cluster.shownTotal().lost > this.cluster.usersTotal().lost;
-  }
-
-  /** Such a request cannot be followed until it ends, and one that has ended may have failed for another reason. */
-  private get isOnlyHanging(): boolean {
-    if (!this.isHanging) return false;
-    const latest = this.cluster.follow(UNSERVED);
-    return latest === undefined || latest.endsAt !== undefined;
-  }
-
-  /** Whether it failed at a Service that selects no pod, ready or not, and none that is about to be created. */
-  private selectsNothing(failure: Failure | undefined): boolean {
-    if (failure?.because !== 'rejected' && failure?.because !== 'no-backend') return false;
-    const [namespace = '', name = ''] = failure.service?.split('/') ?? [];
-    const service = this.cluster.get('Service', namespace, name) as Service | undefined;
-    return service !== undefined && isIdle(this.cluster, service);
-  }
-
-  private sample(): Sample {
-    const { cluster, withoutSender, taken } = this;
-    const own = cluster.usersTotal();
-    const ended = own.answered + unservedOf(own);
-    if (taken?.ended === ended && cluster.now < taken.sample.at + HANGING_MS)
-      return { ...taken.sample, at: cluster.now };
-    const total = cluster.shownTotal();
+  private sampleOf(total: Tally): Sample {
+    const { cluster, withoutSender } = this;
     const unsent = withoutSender.length > 0 ? unservedOf(cluster.shownTotal(withoutSender)) : 0;
     const unanswered = unservedOf(total) - unsent;
-    const sample = { at: cluster.now, requests: total.answered + unanswered, unanswered };
-    this.taken = { sample, ended };
-    return sample;
+    return { at: cluster.now, requests: total.answered + unanswered, unanswered };
   }
 
   private changed(since: Sample, now: Sample): BeatFact | undefined {
@@ -333,21 +241,11 @@ export class RequestWatch {
   }
 
   private failure(counted: Counted): BeatFact {
-    if (this.isOnlyHanging)
-      return { say: 'requests-fail', ...counted, because: 'call-failed', ...namesOf(this.lostCall) };
-    const request = this.cluster.follow(UNSERVED);
-    const { failure, endpoint, status } = request ?? {};
-    const users = this.cluster.users();
-    const node = users.flatMap(podsAskedBy).find(({ address }) => address === endpoint)?.node;
-    const oneIn = failure?.because === 'no-power' && !this.isHanging ? lostShareOf(users) : undefined;
-    return {
-      say: 'requests-fail',
-      ...counted,
-      because: this.causeOf(failure),
-      node,
-      status,
-      ...failedCallOf(request),
-      ...(oneIn && { oneIn }),
-    };
+    const loss = this.losses.at(-1);
+    const reason = loss && reasonOf(loss);
+    // Requests that hang on a call are lost by pods that seem to answer.
+    const isOfPods = reason?.because === 'no-power' && !this.losses.some(({ call }) => call);
+    const oneIn = isOfPods ? lostShareOf(this.cluster.users()) : undefined;
+    return { say: 'requests-fail', ...counted, ...reason, node: loss?.node, ...(oneIn && { oneIn }) };
   }
 }

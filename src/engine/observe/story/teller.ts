@@ -12,6 +12,7 @@ import { viewMessage } from '../labels.ts';
 import { factFor } from '../why.ts';
 import { creditsOf } from './actors.ts';
 import { brokenIn, type Closing, readinessOf, refusedIn, stuckAmong } from './apps.ts';
+import { isIn } from './categories.ts';
 import { factOf } from './facts.ts';
 import { Flights } from './flights.ts';
 import { actionOf, type Group } from './group.ts';
@@ -341,7 +342,7 @@ export class Teller {
     );
     const begins = groups.reduce((earliest, { first }) => Math.min(earliest, first), to);
     const laterMs = begins - from;
-    const isLater = groups.length > 0 && laterMs >= LATER_MS && fact.say !== 'again' && fact.say !== 'rollout-done';
+    const isLater = groups.length > 0 && laterMs >= LATER_MS && !isIn('sums-up-rounds', fact.say);
     const before = this.beats.at(-1);
     const credits = creditsOf(happenings);
     const objects = objectsOf(fact, groups.flatMap(withoutOtherPods), this.scene, this.outline?.apps);
