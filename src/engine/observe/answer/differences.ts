@@ -2,6 +2,7 @@ import { roleOf } from '../../../model/answers/traits.ts';
 import { groupBy, sum } from '../../../model/lists.ts';
 import type { Clause } from '../../../model/protocol/answer.ts';
 import type { AnswerFact, FindingFact } from '../../../words/facts.ts';
+import { isIn } from './categories.ts';
 import { truthOf } from './conditions.ts';
 import { clausesOfConfiguration } from './configuration.ts';
 import { clausesOfControlPlane, clausesOfNodes, outagesOf, replacementOf, unnoticedNodesOf } from './infrastructure.ts';
@@ -77,7 +78,7 @@ function weighed(events: readonly Clause[], troubles: readonly Clause[]): Clause
   const grave = troubles.filter(({ fact, weight }) => weight === 'decisive' && fact.say !== 'containers-run-on');
   const wrong = grave.flatMap(({ isPassing, objects }) => (isPassing ? [] : objects));
   const healed = grave.flatMap(({ fact, objects }) => (fact.say === 'reason' ? [] : objects));
-  const hasLasting = events.some((one) => one.weight === 'decisive' && isForGood(one));
+  const hasLasting = events.some((one) => one.weight === 'decisive' && isIn('for-good', one.fact));
   return events.map((one): Clause => {
     const { fact, objects } = one;
     if (hasLasting && fact.say === 'containers-restarted' && fact.because === 'boot')
@@ -87,8 +88,7 @@ function weighed(events: readonly Clause[], troubles: readonly Clause[]): Clause
       ('isBlocking' in trouble ? trouble.isBlocking : trouble.say === 'pods-pending' || 'without' in trouble) &&
       key === objects[0] &&
       at < one.at;
-    const isProgress = fact.say === 'pods-added' || fact.say === 'pods-placed' || fact.say === 'rollout-done';
-    if (isProgress && one.weight === 'decisive' && wrong.length === 0 && grave.some(waitedFor))
+    if (isIn('progress', fact) && one.weight === 'decisive' && wrong.length === 0 && grave.some(waitedFor))
       return { ...one, isOverdue: true };
     if (wrong.length === 0 && (healed.length === 0 || isAbout(healed))) return one;
     if (wrong.length === 0) return one.weight === 'reason' ? { ...one, weight: 'notable' } : lighter(one);
@@ -119,17 +119,16 @@ const statesOf = (phase: Phase): Clause[] => [
 
 /** A question is mostly about its last step, for which the others set the scene. What they leave for good still counts. */
 const earlier = (clause: Clause): Clause =>
-  isForGood(clause) ||
+  isIn('for-good', clause.fact) ||
   (clause.fact.say === 'rollout-withheld' && clause.fact.because === 'controller-manager') ||
   (clause.fact.say === 'pods-replaced' && clause.fact.end === 'tainted')
     ? clause
     : lighter(clause);
 
-const isForGood = ({ fact }: Clause): boolean => fact.say === 'pods-lost' || fact.say === 'rollout-done';
-
 /** Whether a later step has changed the same app again. */
 const isRedone = (clause: Clause, later: readonly Clause[]): boolean =>
-  isForGood(clause) && later.some(({ weight, objects }) => weight === 'decisive' && objects[0] === clause.objects[0]);
+  isIn('for-good', clause.fact) &&
+  later.some(({ weight, objects }) => weight === 'decisive' && objects[0] === clause.objects[0]);
 
 const lighter = (clause: Clause): Clause => (clause.weight === 'decisive' ? { ...clause, weight: 'reason' } : clause);
 
@@ -158,7 +157,7 @@ function topicOf({ fact, objects }: Clause): string {
 function merged(clauses: readonly Clause[]): Clause[] {
   const kindOf = (clause: Clause): string => {
     const { fact, isPassing } = clause;
-    if (!('apps' in fact) || fact.say === 'rollout-done' || fact.say === 'pods-removed') return idOf(clause);
+    if (!('apps' in fact) || isIn('of-one-app', fact)) return idOf(clause);
     return `${isPassing} ${idOf({ ...clause, objects: [], fact: { ...fact, count: 0, apps: [] } })}`;
   };
   return [...groupBy(clauses, kindOf).values()].map((same): Clause => {
@@ -225,10 +224,7 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
       case 'node-closed':
         return fact.pods > 0 || !has((other, { objects }) => other.say === 'reason' && objects[0] === key);
       case 'node-ready':
-        return !has(
-          (other, { objects }) =>
-            (other.say === 'eviction-averted' || other.say === 'absence-unnoticed') && objects[0] === key,
-        );
+        return !has((other, { objects }) => isIn('back-in-time', other) && objects[0] === key);
       case 'reason':
         if (OF_RESTARTS.includes(fact.finding.say) && hasRecovered(key)) return false;
         return !has(({ say }) => SAID_BY[fact.finding.say] === say);
@@ -242,11 +238,7 @@ function withoutRepeats(clauses: readonly Clause[]): Clause[] {
           return !has((other, { objects }) => other !== fact && objects[0] === key);
         return !has((other, { objects }) => other.say === 'replicas-set' && objects[0] === key);
       case 'object-stays-gone':
-        return !has(
-          ({ say }, { objects }) =>
-            (say === 'isolation-left' || say === 'needed-at-start' || say === 'permission-changed') &&
-            objects.includes(key ?? ''),
-        );
+        return !has((other, { objects }) => isIn('effect-of-deletion', other) && objects.includes(key ?? ''));
       case 'object-lingers':
         return !has((other, { objects }) => other.say === 'reason' && objects[0] === key);
       default:

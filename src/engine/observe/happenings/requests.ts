@@ -41,6 +41,9 @@ export class RequestLog {
     this.began = previous?.began ?? now;
     this.lost = new Set(previous?.lost);
     this.last = previous?.last ?? { at: now, ended: endedIn(cluster.usersTotal()), total: cluster.shownTotal() };
+    const state = cluster.usersState();
+    // Requests that hang already have been counted before.
+    if (state && !previous) this.newLosses(state);
   }
 
   /** Call it with every write, because an earlier one may be why a request fails. */
@@ -70,7 +73,7 @@ export class RequestLog {
     const ended = [...state.over.values()].filter((one) => !isServed(one) && (one.endsAt ?? 0) >= this.began);
     const hanging = [...state.underWay.values()].filter(({ isLost }) => isLost);
     for (const request of [...ended, ...hanging]) {
-      if (this.lost.has(request.id)) continue;
+      if (this.lost.has(request.id) && !request.script?.waiting) continue;
       const own = chainFrom(request);
       let chain: Chain | undefined = own.at(-1)?.failure
         ? own
