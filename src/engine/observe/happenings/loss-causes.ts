@@ -1,15 +1,22 @@
 /** Finds in the cluster the reason for what a request has run into. */
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
+import type { ActiveFault } from '../../../model/cluster.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { workloadKeyOf } from '../../../model/pods/workload-key.ts';
 import type { RequestCause } from '../../../words/facts.ts';
 import { isLookUp, placesOf } from '../../inputs/users/request.ts';
 import type { Request } from '../../inputs/users/state.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
 import { nameOf, rejectingServiceOf } from '../diagnosis/cause.ts';
 import type { Loss, Write } from './happening.ts';
-import type { Asked } from './requests.ts';
+
+export interface Surroundings extends ObjectStore {
+  readonly kernel: Kernel;
+  readonly faults: readonly ActiveFault[];
+}
 
 /** Rules that still lead to a deleted pod after so long are out of date for another reason. */
 const RULES_FOLLOW_MS = 5_000;
@@ -17,14 +24,14 @@ const RULES_FOLLOW_MS = 5_000;
 const STARTING_MS = 60_000;
 
 export class LossCauses {
-  private readonly cluster: Asked;
+  private readonly cluster: Surroundings;
   private readonly began: number;
   /** By address: the write with which its pod has last become ready, or has begun to stop. */
   private readonly pods: Map<string, Write<Pod>>;
   /** By address: the key of the deleted Service that had it. */
   private readonly formerServices: Map<string, string>;
 
-  constructor(cluster: Asked, previous?: LossCauses) {
+  constructor(cluster: Surroundings, previous?: LossCauses) {
     this.cluster = cluster;
     this.began = previous?.began ?? cluster.kernel.now;
     this.pods = new Map(previous?.pods);

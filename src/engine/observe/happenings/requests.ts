@@ -1,18 +1,13 @@
 /** Records how the users' requests end, and what has stopped each one that fails. */
-import type { ActiveFault } from '../../../model/cluster.ts';
-import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { unservedOf } from '../../../model/traffic/tallies.ts';
 import type { Tally } from '../../../model/views/users.ts';
 import { isServed } from '../../inputs/users/counting.ts';
 import type { Request, UsersState } from '../../inputs/users/state.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { Loss, Traffic, Write } from './happening.ts';
-import { LossCauses } from './loss-causes.ts';
+import { LossCauses, type Surroundings } from './loss-causes.ts';
 
 /** What has to be asked of a cluster to tell how its users fare. */
-export interface Asked extends ObjectStore {
-  readonly kernel: Kernel;
-  readonly faults: readonly ActiveFault[];
+export interface Asked extends Surroundings {
   usersState(): UsersState | undefined;
   usersTotal(): Tally;
   shownTotal(names?: readonly string[]): Tally;
