@@ -8,6 +8,7 @@ import { LossCauses, type Surroundings } from './loss-causes.ts';
 
 /** What has to be asked of a cluster to tell how its users fare. */
 export interface Asked extends Surroundings {
+  /** @internal */
   usersState(): UsersState | undefined;
   usersTotal(): Tally;
   shownTotal(names?: readonly string[]): Tally;
