@@ -122,6 +122,16 @@ export const FIGURES: Readonly<Record<string, Measurement>> = {
     moreIsBetter: true,
     measure: () => requestRate(cpuSeconds, manifests(10)),
   },
+  ...Object.fromEntries(
+    (['http', 'express'] as const).map((framework): [string, Measurement] => [
+      `own-pods-${framework}`,
+      {
+        unit: 'times the CPU time of described pods',
+        target: 1.5,
+        measure: async () => (await import('./own-pods.ts')).costOfOwnPods(framework),
+      },
+    ]),
+  ),
   'command-p50': { unit: 'CPU ms', target: 50, measure: () => percentile(commands(), 50) },
   'command-max': { unit: 'CPU ms', target: 50, measure: () => percentile(commands(), 100) },
   'helm-command-max': { unit: 'CPU ms', target: 50, measure: () => helmCommand(cpuSeconds) },
@@ -153,6 +163,7 @@ export const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-reopen': { unit: 'ms', target: 3000 },
   'page-click': { unit: 'ms', target: 100 },
   'page-click-story': { unit: 'ms', target: 500 },
+  'page-own-change': { unit: 'ms', target: 5000 },
   'page-cause': { unit: 'ms', target: 300 },
   'page-blame-shop': { unit: 'ms', target: 2000 },
   'page-blame-boutique': { unit: 'ms', target: 5000 },

@@ -14,6 +14,7 @@ import { nextPageOfLab } from './lab.mjs';
 import { framesOfMap } from './map.mjs';
 import { openingOfRun } from './opening.mjs';
 import { OVERLOADED_VIEWS, openOverloaded } from './overload.mjs';
+import { timeOfOwnChange } from './own-change.mjs';
 import { reopening } from './reopen.mjs';
 import { costOfRequests } from './requests.mjs';
 import { timesOfStart, usageOf, usageWithTraffic } from './start.mjs';
@@ -30,6 +31,7 @@ const FIGURES = {
   'page-reopen': async () => reopening(await pageOnline(), base),
   'page-click': async () => (await timesOfClicks(await pageOnline(), base)).acknowledged,
   'page-click-story': async () => (await timesOfClicks(await pageOnline(), base)).story,
+  'page-own-change': async () => timeOfOwnChange(await pageOnline(), base),
   'page-cause': async () => (await timesOfCause(await pageOnline(), base)).cause,
   'page-forecast-task': async () => (await timesOfCause(await pageOnline(), base)).task,
   'page-blame-shop': async () => timeOfBlame(await pageOnline(), base, 'shop'),
