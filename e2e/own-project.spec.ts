@@ -1,13 +1,15 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { add } from './acts.ts';
 import { openTerminal, pane } from './dock.ts';
 import { kept, typeLine } from './free-play.ts';
 import { button } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
+const offered = (page: Page, line: string): Locator => button(page, pattern`^${say('terminal.runLine', { line })}`);
+
 /** Runs the offered commands, each of which appears once the one before it has succeeded. */
 async function runOffered(page: Page, ...starts: readonly string[]): Promise<void> {
-  for (const line of starts) await button(page, pattern`^${say('terminal.runLine', { line })}`).click();
+  for (const line of starts) await offered(page, line).click();
 }
 
 test('your own app is built, deployed, changed, rolled out and undone', async ({ page }) => {
@@ -30,12 +32,14 @@ test('your own app is built, deployed, changed, rolled out and undone', async ({
 
   await kept(page, 'set image');
   await page.reload();
+  await expect(offered(page, 'docker build -t hello:3')).toBeVisible();
   await button(pane(page, 'browser'), /NodePort hello/).click();
   await expect(pane(page, 'browser')).toContainText('Changed');
 
   await button(page, pattern`^${say('commands.undo')}`)
     .first()
     .click();
+  await expect(offered(page, 'kubectl set image')).toBeVisible();
   await button(page, say('browser.reload')).click();
   await expect(pane(page, 'browser')).toContainText('Hello from');
 });

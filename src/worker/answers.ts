@@ -66,6 +66,12 @@ export function answerOf(
     }
     case 'commandHistory':
       return cluster.commandHistory(query.id);
+    case 'succeededCommands':
+      return query.terminals
+        .flatMap((id) => ranLinesIn(cluster.kernel, id).flatMap(({ commands }) => commands))
+        .filter(({ status }) => status === 0)
+        .sort((one, other) => one.at - other.at)
+        .map(({ argv }) => argv.join(' '));
     case 'browserRequest':
       return cluster.browserRequest() ?? null;
     case 'laptop':

@@ -53,6 +53,8 @@ export type Query =
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
   /** The last command lines of a terminal, oldest first. */
   | { readonly ask: 'commandHistory'; readonly id: string }
+  /** The words of the last commands that have succeeded at these terminals, oldest first. */
+  | { readonly ask: 'succeededCommands'; readonly terminals: readonly string[] }
   | { readonly ask: 'browserRequest' }
   | { readonly ask: 'laptop' }
   /** The path is absolute, or begins in the home directory. */
@@ -131,6 +133,7 @@ export interface QueryAnswers {
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalAnswer;
   readonly commandHistory: readonly string[];
+  readonly succeededCommands: readonly string[];
   readonly browserRequest: BrowserRequest | null;
   readonly laptop: LaptopView;
   readonly laptopFile: string | null;

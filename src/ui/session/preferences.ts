@@ -40,6 +40,9 @@ export interface Preferences {
   readonly showMinimap: boolean;
   /** Whatever is selected shows its details at once. */
   readonly detailsOpen: boolean;
+  /** The name and the node port of the reader's own app, for as long as its next command is offered. */
+  readonly ownProject: string;
+  readonly ownProjectPort: number;
 }
 
 const DEFAULTS: Preferences = {
@@ -61,6 +64,8 @@ const DEFAULTS: Preferences = {
   showPeriodic: false,
   showMinimap: true,
   detailsOpen: false,
+  ownProject: '',
+  ownProjectPort: 0,
 };
 
 /** Those that are one of a few words. */

@@ -70,6 +70,7 @@ export class Results {
     const isOfPrompt = [
       'completions',
       'commandHistory',
+      'succeededCommands',
       'laptop',
       'browserRequest',
       'editedFiles',

@@ -1,26 +1,27 @@
-import { type ReactNode, useEffect } from 'react';
-import { useStore } from 'zustand';
+import { type ReactNode, useState } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { code } from '../../kit/Prose.tsx';
-import { useSession } from '../../session/context.ts';
-import type { Session } from '../../session/session.ts';
+import { preferences } from '../../session/preferences.ts';
 import { RunButton } from '../terminal/RunButton.tsx';
-import { lastCommandAt } from '../terminal/run.ts';
-import { terminalsStore } from '../terminal/terminals.ts';
 import styles from './NextCommand.module.css';
-import { progressStore } from './progress.ts';
+import { type Progress, useProgress } from './progress.ts';
 import { stepOf } from './project.ts';
 import { TEXT } from './text.ts';
 
 /** Offers the next command for the reader's own app, below the terminal. */
-export function NextCommand(): ReactNode {
-  const session = useSession();
-  const store = progressStore(session);
-  const { project, step } = useStore(store);
-  useEffect(() => followCommands(session), [session]);
-  if (project === undefined) return null;
+export default function NextCommand(): ReactNode {
+  const progress = useProgress();
+  return progress && <Offer {...progress} />;
+}
+
+/** The reader may leaf through the steps, until the run comes to another one. */
+function Offer({ project, step: reached }: Progress): ReactNode {
+  const place = `${project.name} ${reached}`;
+  const [leafed, setLeafed] = useState({ place, step: reached });
+  if (leafed.place !== place) setLeafed({ place, step: reached });
+  const { step } = leafed;
   const { id, line } = stepOf(project, step);
-  const go = (by: number) => (): void => store.setState({ step: step + by });
+  const go = (by: number) => (): void => setLeafed({ place, step: step + by });
   return (
     <section className={styles.next} aria-label={TEXT.title}>
       <div className={styles.row}>
@@ -32,7 +33,7 @@ export function NextCommand(): ReactNode {
           look="plain"
           icon="close"
           label={TEXT.hide}
-          onClick={() => store.setState({ project: undefined })}
+          onClick={() => preferences.setState({ ownProject: '' })}
         />
       </div>
       <div className={`${styles.row} ${styles.command}`}>
@@ -41,21 +42,4 @@ export function NextCommand(): ReactNode {
       </div>
     </section>
   );
-}
-
-/** The program and its verb, so that a command counts also with other paths or options. */
-const verbOf = (line: string): string => line.trim().split(/\s+/).slice(0, 2).join(' ');
-
-/** Goes on when the offered command has succeeded, whether it was clicked or typed. */
-function followCommands(session: Session): () => void {
-  let counted = terminalsStore(session).getState().typedAt;
-  return terminalsStore(session).subscribe(async ({ shown, typedAt }) => {
-    if (typedAt === counted || shown === undefined || typedAt?.terminal !== shown.id) return;
-    if (shown.waitsFor !== 'command' || shown.hasUnread || shown.from + shown.text.length <= typedAt.end) return;
-    counted = typedAt;
-    const { project, step } = progressStore(session).getState();
-    if (project === undefined || shown.status !== 0) return;
-    const last = await lastCommandAt(session, shown.id);
-    if (last.includes(verbOf(stepOf(project, step).line))) progressStore(session).setState({ step: step + 1 });
-  });
 }

@@ -1,7 +1,6 @@
 /** What "Your own app" in the Add menu does. */
 import { flushSync } from 'react-dom';
-import type { Node, Service } from '../../../model/api/generated/types.ts';
-import { addressOfNode } from '../../../model/network/browser-addresses.ts';
+import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { MEDIUM } from '../../kit/use-media.ts';
 import { attemptAll } from '../../session/cluster.ts';
@@ -12,10 +11,8 @@ import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { openPath, pathsOnLaptop } from '../editor/laptop-files.ts';
 import { freePath } from '../editor/tabs.ts';
-import { terminalsStore } from '../terminal/terminals.ts';
-import { NextCommand } from './NextCommand.tsx';
-import { progressStore } from './progress.ts';
-import { filesOf, type Project, wayTo } from './project.ts';
+import { projectIn } from './progress.ts';
+import { filesOf, type Project } from './project.ts';
 
 const FIRST_PORT = 30080;
 /** Of the window's height. The usual dock would leave the terminal five lines. */
@@ -33,8 +30,7 @@ export async function addProject(session: Session): Promise<void> {
   if (refusal !== undefined) return session.view.setState({ refusal: { act: 'saveFile', message: refusal } });
   for (const { path } of files) await openPath(session, path);
   draftsStore(session).setState({ active: files[0]?.path });
-  progressStore(session).setState({ project, step: 0 });
-  terminalsStore(session).setState({ footer: NextCommand });
+  preferences.setState({ ownProject: project.name, ownProjectPort: project.nodePort });
   if (matchMedia(MEDIUM).matches) showSideBySide(session);
   else showTool(session, 'terminal', false);
 }
@@ -68,7 +64,6 @@ async function newProject(session: Session): Promise<Project> {
   const ports = services.flatMap((key) => mirror.object<Service>(key)?.spec?.ports ?? []);
   let nodePort = FIRST_PORT;
   while (ports.some((port) => port.nodePort === nodePort)) nodePort++;
-  const nodes = mirror.keysOfKind('Node').flatMap((key) => mirror.object<Node>(key) ?? []);
-  const host = addressOfNode(nodes[0]) ?? 'localhost';
-  return { name: freePath('hello', (name) => taken.has(name)), host, nodePort, way: wayTo(nodes) };
+  const name = freePath('hello', (one) => taken.has(one));
+  return projectIn(session, name, nodePort);
 }

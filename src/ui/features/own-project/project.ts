@@ -51,6 +51,29 @@ export function stepOf(project: Project, index: number): Step {
   return steps[index % STEPS_IN_ROUND] as Step;
 }
 
+/** The step that follows these commands, all of which have succeeded. */
+export function stepAfter(project: Project, commands: readonly string[]): number {
+  let next = 0;
+  for (const command of commands) next = (stepDoneBy(project, command, next) ?? next - 1) + 1;
+  return next;
+}
+
+/** The offered command counts also with other paths or options. Another one counts if it names the project. */
+function stepDoneBy(project: Project, command: string, offered: number): number | undefined {
+  const isLike = (index: number): boolean => command.startsWith(verbOf(stepOf(project, index).line));
+  const names = command.split(/[\s/=]/).map((word) => word.split(':'));
+  const [name, tag = ''] = names.findLast(([one]) => one === project.name) ?? [];
+  if (name === undefined) return isLike(offered) ? offered : undefined;
+  const round = /^[1-9]\d{0,5}$/.test(tag) ? Number(tag) - 1 : Math.floor(offered / STEPS_IN_ROUND);
+  const steps = Array.from({ length: STEPS_IN_ROUND }, (_, place) => round * STEPS_IN_ROUND + place);
+  // Looking at the last rollout once more does not finish a round that has not begun.
+  const hasBegun = tag !== '' || offered % STEPS_IN_ROUND > 0;
+  return steps.find((index) => isLike(index) && (hasBegun || index === offered));
+}
+
+/** The program and its verbs, such as `kubectl set image `. */
+const verbOf = (line: string): string => /^([a-z]+ )*/.exec(line)?.[0] as string;
+
 function lineToNodes(way: Way, image: string): string {
   if (way.tool === 'registry') return sh`docker push ${image}`;
   const choice = way.cluster === way.tool ? [] : [way.tool === 'kind' ? '--name' : '-p', way.cluster];
@@ -112,9 +135,11 @@ spec:
       nodePort: ${project.nodePort}
 `;
 
+export const manifestPathOf = (name: string): string => `${name}/app.yaml`;
+
 /** Their paths begin in the home directory. */
 export const filesOf = (project: Project): readonly { readonly path: string; readonly text: string }[] => [
   { path: `${project.name}/server.js`, text: SERVER },
   { path: `${project.name}/Dockerfile`, text: DOCKERFILE },
-  { path: `${project.name}/app.yaml`, text: manifestOf(project) },
+  { path: manifestPathOf(project.name), text: manifestOf(project) },
 ];

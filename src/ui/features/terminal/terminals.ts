@@ -1,4 +1,3 @@
-import type { ComponentType } from 'react';
 import type { TerminalAnswer } from '../../../model/channel/query.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
@@ -32,8 +31,6 @@ interface Terminals {
   /** A command that waits to be put at the prompt, for the reader to change. */
   readonly offered?: string;
   readonly typedAt?: Typed;
-  /** What another feature shows below the terminal of free play. */
-  readonly footer?: ComponentType;
 }
 
 /** What the reader has last typed, where the text of the terminal ended then, and what the editor had. */
