@@ -55,8 +55,14 @@ const withFixedMemory = (interpreter) =>
     .replace(/function ya\(za\)\{.*?return ua\}/, 'function ya(){}')
     .replace(/var (\w+=(?:new \w+Array\(\w\)|Math\.\w+|e\(\[))/g, 'const $1');
 
-/** So many counted calls, and the others between them, fit on a worker's stack. Chromium's holds about 770. */
-const MOST_DEPTH = 400;
+/**
+ * A counted call, with the uncounted ones that follow it, takes about 400 bytes of the browser's stack for each unit of
+ * its weight. A worker in Chromium has room for about 1,200 units of JavaScript calls, even with the large frames of
+ * optimised code.
+ */
+const MOST_DEPTH = 960;
+/** The loop that runs bytecode, which is entered once for each call in JavaScript. Any other function weighs 1. */
+const WEIGHT_OF_LOOP = 3;
 
 /** Counts the calls of enough functions that every recursion passes one. `table` has those that are called by pointer. */
 function withDepth(functions, table) {
@@ -87,8 +93,19 @@ function withDepth(functions, table) {
     open.delete(name);
   };
   for (const name of texts.keys()) visit(name);
-  const counting = (body) => `{if(++depth>${MOST_DEPTH})tooDeep();try${body}finally{depth--}}`;
-  return [...texts].map(([name, text]) => (counted.has(name) ? text.replace(/\{.*/s, counting) : text)).join('');
+  const [loop] = [...texts.keys()].sort((one, other) => texts.get(other).length - texts.get(one).length);
+  // A constructor or a conversion reaches the loop through more frames than a plain call does.
+  for (const [name, all] of callees) if (all.has(loop)) counted.add(name);
+  const withCount = (name) =>
+    texts.get(name).replace(/\{.*/s, (body) => counting(body, name === loop ? WEIGHT_OF_LOOP : 1));
+  return [...texts].map(([name, text]) => (counted.has(name) ? withCount(name) : text)).join('');
+}
+
+/** `finally` would slow the first start down by a third. Whatever is thrown ends the run, and `refuel` resets the count. */
+function counting(body, weight) {
+  const leave = `depth-=${weight};`;
+  const leaving = (_, value) => (value ? `{var result=${value};${leave}return result}` : `{${leave}return}`);
+  return `{if((depth+=${weight})>${MOST_DEPTH})tooDeep();${body.replace(/\breturn\b ?([^;}]*);?/g, leaving)}${leave}}`;
 }
 
 /** @returns {import('vite').Plugin} */
