@@ -27,7 +27,8 @@ const NO_TARGET: Target = { objects: [], workloads: [] };
 /** One for each task of the stop, which began with the cluster `start`. None if its solution no longer works. */
 export function targetsOf(start: SimulatedCluster, { stop, names }: StopData): Target[] {
   const tasks = filled(stop.tasks ?? [], names);
-  const stages = solvedFrom(start, tasks)?.stages;
+  // Playing a solution can take long, as when it starts an app's own code.
+  const stages = tasks.some(({ target }) => target !== false) ? solvedFrom(start, tasks)?.stages : undefined;
   const shown = [stop.example, ...editedIn(stop).map((name) => start.laptopFile(name))];
   return tasks.map((task, i) => {
     const before = stages?.[i];

@@ -71,6 +71,7 @@ stops:
       - text: Add the line `COPY server.js .` below `WORKDIR`, and build the image.
         example: docker build -t hello:1 .
         mark: WORKDIR
+        target: false
         told: [hello]
         until:
           - &built { ran: docker build }
