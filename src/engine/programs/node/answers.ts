@@ -1,4 +1,5 @@
 /** A request has reached a Node.js process. That may happen outside a step of the runtime, so nothing is sent here. */
+import { onceForEach } from '../../../model/once-for-each.ts';
 import type { Exchange } from '../../components/runtime/image-programs.ts';
 import { noteAssumption } from '../../components/runtime/logs.ts';
 import type { HttpAnswer } from '../../components/runtime/software/web-servers.ts';
@@ -111,9 +112,24 @@ export function answerOf({ response, limit }: Outcome, at: number): HttpAnswer {
   if (limit) return { ...CLOSED, headers: { [LIMIT_HEADER]: noteOfLimit(limit).trimEnd() } };
   if (response === undefined) return CLOSED;
   const { status, body } = response;
+  const { headers, lacksDate } = withRoomForDate(response);
+  return { status, body, headers: lacksDate ? { ...headers, Date: dateAt(at) } : headers };
+}
+
+const withRoomForDate = onceForEach((response: NodeResponse) => {
   const headers = Object.entries(response.headers);
   const indexOf = (wanted: string): number => headers.findIndex(([name]) => name.toLowerCase() === wanted);
+  const lacksDate = indexOf('date') < 0;
   // Source of the order: nodejs/node lib/_http_outgoing.js (_storeHeader)
-  if (indexOf('date') < 0) headers.splice(Math.max(0, indexOf('connection')), 0, ['Date', formatDate(at, HTTP_DATE)]);
-  return { status, body, headers: Object.fromEntries(headers) };
+  if (lacksDate) headers.splice(Math.max(0, indexOf('connection')), 0, ['Date', '']);
+  return { headers: Object.fromEntries(headers), lacksDate };
+});
+
+/** Writing a date costs as much as finding a known answer. */
+let lastDate = { second: Number.NaN, text: '' };
+
+function dateAt(at: number): string {
+  const second = Math.floor(at / 1000);
+  if (second !== lastDate.second) lastDate = { second, text: formatDate(at, HTTP_DATE) };
+  return lastDate.text;
 }

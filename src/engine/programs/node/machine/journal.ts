@@ -24,7 +24,7 @@ const WRITES: Readonly<Record<string, Call>> = {
 /** The model's clock stands still during an input. Code that reads it this often is waiting for it to move. */
 const READS_OF_A_STILL_CLOCK = 10_000;
 
-const isOncePerInput = ({ name }: Answer): boolean => name === 'now' || name === 'random';
+const isOncePerInput = ({ name }: Answer): boolean => name === 'now' || name === 'startedAt' || name === 'random';
 
 export class Journal {
   readonly answers: Answer[] = [];
@@ -32,14 +32,18 @@ export class Journal {
   readonly fieldsRead = new Set<string>();
   hasWritten = false;
   private readonly source: NodeSystem | readonly Answer[];
+  private readonly startedAt: number;
   /** In a replay, the recorded answers that are still to come, the next one last. */
   private readonly unasked: Answer[] | undefined;
   private time: number | undefined;
+  private start: string | undefined;
+  private firstDraw: number | undefined;
   private clockReads = 0;
   private dice: Stream | undefined;
 
-  constructor(source: NodeSystem | readonly Answer[]) {
+  constructor(source: NodeSystem | readonly Answer[], startedAt: number) {
     this.source = source;
+    this.startedAt = startedAt;
     this.unasked = 'now' in source ? undefined : source.filter((one) => !isOncePerInput(one)).reverse();
   }
 
@@ -49,6 +53,7 @@ export class Journal {
 
   call(name: string, args: readonly Argument[]): string | undefined {
     if (name === 'now') return String(this.now());
+    if (name === 'startedAt') return this.timeOfStart();
     if (name === 'random') return String(this.random());
     const read = READS[name];
     if (read) return this.ask({ name, args }, (system) => read(system, args));
@@ -61,10 +66,34 @@ export class Journal {
     return this.time + Math.max(0, ++this.clockReads - READS_OF_A_STILL_CLOCK);
   }
 
+  /**
+   * Whether the system gives these answers again, to an input that has written nothing. It is asked in their order and
+   * only up to the first that differs, so it hears nothing that running the input would not ask.
+   */
+  wouldGet(answers: readonly Answer[]): boolean {
+    const system = this.source as NodeSystem;
+    return answers.every(({ name, args = [], text }) => {
+      if (name === 'now') return text === String(system.now());
+      if (name === 'startedAt') return text === String(this.startedAt);
+      return text === (name === 'random' ? this.drawFrom(system) : READS[name]?.(system, args));
+    });
+  }
+
+  private timeOfStart(): string | undefined {
+    this.start ??= this.ask({ name: 'startedAt' }, () => String(this.startedAt));
+    return this.start;
+  }
+
+  /** A draw changes the system, so `wouldGet` and the input itself share one. */
+  private drawFrom(system: NodeSystem): string {
+    this.firstDraw ??= system.random();
+    return String(this.firstDraw);
+  }
+
   /** The system's number seeds all further ones of the input, so that the record stays short. */
   private random(): number {
     if (this.dice) return draw(this.dice);
-    const first = Number(this.ask({ name: 'random' }, (system) => String(system.random())));
+    const first = Number(this.ask({ name: 'random' }, (system) => this.drawFrom(system)));
     this.dice = { position: (first * 2 ** 32) | 0 };
     return first;
   }

@@ -68,6 +68,13 @@ describe('the host', () => {
     expect(second).not.toBe(first);
   });
 
+  test('tells a process later when it started', () => {
+    const system = newSystem();
+    const ask = serve("handle = () => Date.now() - host('startedAt')", system);
+    system.time += 500;
+    expect(bodyOf(ask())).toBe('500');
+  });
+
   test('lets a loop that waits for the clock end', () => {
     expect(logOf("const end = Date.now() + 500; while (Date.now() < end); log('done')")).toEqual(['done']);
   });
@@ -107,6 +114,11 @@ describe('limits', () => {
     expect(run(code)).toMatchObject({ limit: TOO_LONG, exitCode: 1 });
   });
 
+  test('allow 300 nested calls, however often', () => {
+    const code = 'const down = (n) => n && 1 + down(n - 1); log(Array(50).fill(300).map((n) => down(n)).at(-1))';
+    expect(logOf(code)).toEqual(['300']);
+  });
+
   test('bound one output', () => {
     expect(run("log('x'.repeat(9e6))")).toMatchObject({ limit: TOO_LARGE, printed: [] });
   });
@@ -121,6 +133,36 @@ describe('limits', () => {
     'end a process that has broken its layer: %s',
     (code) => expect(run(code)).toMatchObject({ limit: BROKEN, exitCode: 1 }),
   );
+});
+
+describe('a costly ending', () => {
+  const WORK = "host('same', 'x'.repeat(1.1e6)); throw 7";
+  /** Its output is the same object when it has not been worked out again. */
+  const end = (code: string, system: TestSystem): NodeOutput => run(`${code}; ${WORK}`, system);
+
+  test('is not worked out again at a later start, unless a file differs', () => {
+    const code = "log(host('readFile', '/a'))";
+    const first = end(code, newSystem({ '/a': 'old' }));
+    expect(end(code, Object.assign(newSystem({ '/a': 'old' }), { time: 5 }))).toBe(first);
+    expect(end(code, newSystem({ '/a': 'new' })).printed[0]?.text).toBe('new');
+  });
+
+  test.each(['Date.now()', "host('startedAt')", 'Math.random()'])('depends on %s if the app has read it', (value) => {
+    const at = (time: number): NodeOutput => end(`log(${value})`, Object.assign(newSystem(), { time }));
+    const first = at(1);
+    expect(at(2).printed[0]).not.toEqual(first.printed[0]);
+    expect(at(1)).toBe(first);
+  });
+
+  test('draws and writes as often as running it does', () => {
+    const system = newSystem();
+    const draws = [0.25, 0.25, 0.5, 0.75];
+    system.random = () => draws.shift() as number;
+    const printed = [1, 2, 3].map(() => end('log(Math.random() * 4)', system).printed[0]?.text);
+    expect([printed, draws]).toEqual([['1', '1', '2'], [0.75]]);
+    for (const _ of [1, 2]) end("host('writeFile', '/log', 'x', 1)", system);
+    expect(system.files['/log']).toBe('xx');
+  });
 });
 
 describe('known answers', () => {

@@ -1,11 +1,13 @@
 /** Takes a process from one value to the next. */
+import { onceForEach } from '../../../../model/once-for-each.ts';
 import type { NodeInput, NodeOutput, NodeSystem } from '../protocol.ts';
 import { digestOf } from './digest.ts';
 import { DRIVER } from './driver.ts';
+import { Endings } from './endings.ts';
 import { fieldsOf, fieldsThatMatter, keyOf } from './fields.ts';
 import { Journal } from './journal.ts';
 import { CREDIT, findKnown, isWorthAFingerprint, withEntry, withKnown } from './known.ts';
-import { type Entry, lastPointOf, type NodeMemory, type Recording, sizeOf } from './memory.ts';
+import { type Entry, type KnownAnswer, lastPointOf, type NodeMemory, type Recording, sizeOf } from './memory.ts';
 import { NO_OUTPUT } from './output.ts';
 import { pagesOf } from './pages.ts';
 import type { Guest, Ran, Runner } from './runner.ts';
@@ -32,11 +34,14 @@ const LONGEST_TAIL = { entries: 100, steps: 150_000_000, characters: 2_000_000 }
 /** Each package in the base costs a replay. */
 const MOST_PRELOADED = 8;
 
+const outputOf = onceForEach((known: KnownAnswer): NodeOutput => JSON.parse(known.output));
+
 /** Abandons an input, so that it can begin again from a base with this package. */
 class PackageWanted extends Error {}
 
 export class Machine {
   private readonly guest: Guest;
+  private readonly endings = new Endings();
   private swapper: Swapper | undefined;
   private knownBuild: string | undefined;
 
@@ -50,21 +55,21 @@ export class Machine {
   }
 
   advance(memory: NodeMemory | undefined, input: NodeInput, system: NodeSystem): Advanced {
-    if (memory === undefined) return this.run(this.unstarted([]), input, system);
+    if (memory === undefined) return this.run(this.unstarted([], system.now()), input, system);
     if (memory.exitCode !== undefined) return { memory, output: { ...NO_OUTPUT, exitCode: memory.exitCode }, steps: 0 };
     const known = findKnown(memory, input, system);
     if (known) {
       const tail = withEntry(memory, known.entry);
       const credit = Math.min(CREDIT.most, memory.credit + CREDIT.perKnownAnswer);
       const isSame = tail === memory.tail && credit === memory.credit;
-      return { memory: isSame ? memory : { ...memory, tail, credit }, output: JSON.parse(known.output), steps: 0 };
+      return { memory: isSame ? memory : { ...memory, tail, credit }, output: outputOf(known), steps: 0 };
     }
     return this.run(memory, input, system);
   }
 
-  private unstarted(packages: readonly string[]): NodeMemory {
+  private unstarted(packages: readonly string[], startedAt: number): NodeMemory {
     const origin = { id: digestOf(this.build, ...packages), bytes: 0 };
-    return { build: this.build, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
+    return { build: this.build, startedAt, packages, origin, tail: [], known: [], credit: CREDIT.atStart };
   }
 
   /**
@@ -72,9 +77,11 @@ export class Machine {
    * that asks for one moves to a base that has it, unless it has pages or the input cannot be taken back.
    */
   private run(memory: NodeMemory, input: NodeInput, system: NodeSystem): Advanced {
-    const { packages, origin } = memory;
+    const { packages, origin, startedAt } = memory;
     const text = JSON.stringify(input);
-    const journal = new Journal(system);
+    const journal = new Journal(system, startedAt);
+    const ending = this.endings.find(memory, text, journal);
+    if (ending) return this.after(memory, { input, text, journal, ...ending });
     const onPackage = (id: string): void => {
       const canMove = !origin.pages && !journal.hasWritten && packages.length < MOST_PRELOADED;
       if (canMove && !packages.includes(id)) throw new PackageWanted(id);
@@ -82,10 +89,12 @@ export class Machine {
     this.swapper ??= new Swapper(this.guest);
     this.swapper.load(memory);
     try {
-      return this.after(memory, { input, text, journal, ...this.swapper.runner.run(text, journal, onPackage) });
+      const ran = this.swapper.runner.run(text, journal, onPackage);
+      this.endings.note(memory, text, journal, ran);
+      return this.after(memory, { input, text, journal, ...ran });
     } catch (error) {
       if (!(error instanceof PackageWanted)) throw error;
-      return this.run(withTailOf(memory, this.unstarted([...packages, error.message])), input, system);
+      return this.run(withTailOf(memory, this.unstarted([...packages, error.message], startedAt)), input, system);
     }
   }
 

@@ -5,6 +5,8 @@ import type { Pages } from './pages.ts';
 export interface NodeMemory {
   /** A hash of the interpreter and the layer. Pages fit no other. */
   readonly build: string;
+  /** By `NodeSystem.now`. The interpreter learns it only if the app asks. */
+  readonly startedAt: number;
   /** The packages in the base, which is the memory before a process starts. */
   readonly packages: readonly string[];
   /** The memory before the tail. Without pages, that is the base. */
@@ -61,5 +63,5 @@ export interface KnownAnswer {
 export const lastPointOf = (memory: NodeMemory): Point => memory.tail.at(-1) ?? memory.origin;
 
 /** Roughly its length in a snapshot. */
-export const sizeOf = ({ input, answers }: Recording): number =>
+export const sizeOf = ({ input, answers }: Pick<Recording, 'input' | 'answers'>): number =>
   answers.reduce((sum, { text = '' }) => sum + text.length + 50, input.length);

@@ -275,4 +275,4 @@ export class Runner extends Interpreter {
 const isStackOverflow = (error: unknown): boolean =>
   error instanceof Error && /^(Maximum call stack size exceeded|too much recursion)/.test(error.message);
 
-const WITHOUT_SYSTEM: Readonly<Record<string, string>> = { now: '0', random: '0.5' };
+const WITHOUT_SYSTEM: Readonly<Record<string, string>> = { now: '0', startedAt: '0', random: '0.5' };

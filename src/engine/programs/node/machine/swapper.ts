@@ -44,7 +44,7 @@ export class Swapper {
     }
     this.held = undefined;
     for (const entry of tail.slice(Math.max(0, start))) {
-      runner.run(entry.input, new Journal(entry.answers));
+      runner.run(entry.input, new Journal(entry.answers, memory.startedAt));
       if (entry.fingerprint !== undefined) runner.tidy();
     }
     const last = lastPointOf(memory);

@@ -33,7 +33,7 @@ export const system: NodeSystem = {
 export const noteRead = (field: string): unknown => host('reads', field);
 
 /** How the process was started. Packages may be loaded before that, into memory that many processes share. */
-export const started: { -readonly [Key in keyof NodeStart]: NodeStart[Key] } & { at: number } = {
+export const started: { -readonly [Key in keyof NodeStart]: NodeStart[Key] } & { readonly at: number } = {
   is: 'start',
   args: [],
   env: {},
@@ -42,7 +42,10 @@ export const started: { -readonly [Key in keyof NodeStart]: NodeStart[Key] } & {
   address: '',
   pid: 1,
   version: 'v22.0.0',
-  at: 0,
+  // It is asked for each time, so that a start which never needs it is the same at any time.
+  get at(): number {
+    return Number(host('startedAt'));
+  },
 };
 
 /** Whether the version of Node.js is this one or a later one. */

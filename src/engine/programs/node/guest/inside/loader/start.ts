@@ -59,7 +59,7 @@ function loadEnvFile(path = '.env'): void {
 
 /** Returns a promise if the program waits at its top level. */
 export function start(input: NodeStart): Promise<unknown> | undefined {
-  Object.assign(started, input, { at: system.now() });
+  Object.assign(started, input);
   Object.assign(nodeProcess.env, input.env);
   if (!isAtLeast(18))
     for (const name of ['fetch', 'Headers', 'Request', 'Response']) Reflect.deleteProperty(globalThis, name);
