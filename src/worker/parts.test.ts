@@ -420,6 +420,17 @@ it('a terminal that is opened has its part fetched once, before the first comman
   expect(page.downloads.filter((name) => name === 'terminal')).toHaveLength(1);
 });
 
+it.each([
+  ['node:22-alpine', true],
+  ['nginx', false],
+])('a build from %s has the interpreter fetched ahead: %s', { tags: 'long' }, async (base, isFetched) => {
+  const page = new Page('lazily');
+  page.input(typed(`echo FROM ${base} | docker build -f - .`));
+  await page.wait(3_000);
+  expect(page.downloads).toContain('image-commands');
+  expect(page.downloads.includes('node')).toBe(isFetched);
+});
+
 describe('a script that does not arrive', () => {
   it('holds back only the messages that need it, until the page asks again', async () => {
     const page = new Page('lazily');

@@ -1,4 +1,4 @@
-import { addPart, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
+import { addPart, type PartName, partMissedIn, takeExpectedParts } from '../engine/kernel/parts.ts';
 import type { ToWorker } from '../model/channel/messages.ts';
 
 /** Fetches the script of a part. */
@@ -66,6 +66,7 @@ export class PartLoader {
   /** Does the work of a tick, or of a message, which is received again if it misses a part. */
   attempt(work: () => void, message?: ToWorker): void {
     const name = partMissedIn(work);
+    this.fetchAhead(takeExpectedParts());
     if (name === undefined) return;
     if (this.failed.has(name)) {
       if (message === undefined) this.isStalled = true;

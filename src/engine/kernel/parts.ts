@@ -29,6 +29,19 @@ export function loadMissingPartsWith(load: typeof loadAtOnce): void {
   loadAtOnce = load;
 }
 
+const expected = new Set<PartName>();
+
+/** Says that the run will probably need these parts soon, so that a page can download them before it misses them. */
+export function expectParts(...names: PartName[]): void {
+  for (const name of names) if (!loaded.has(name)) expected.add(name);
+}
+
+export function takeExpectedParts(): PartName[] {
+  const names = [...expected];
+  expected.clear();
+  return names;
+}
+
 let missed: PartName | undefined;
 
 /** Stops the work at hand if the part is not loaded. Look it up before changing anything outside a component's step. */

@@ -1,6 +1,6 @@
 /** `docker build` and its other names. Source: docker/buildx commands/build.go, and prune.go of v0.29.1 */
 import { parseImageReference } from '../../../components/runtime/image-reference.ts';
-import { part } from '../../../kernel/parts.ts';
+import { expectParts, part } from '../../../kernel/parts.ts';
 import { NotModelled, warn } from '../../../os/shell/assumptions.ts';
 import { print } from '../../../os/shell/tools/io.ts';
 import { type CommandLine, MANY, readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
@@ -54,6 +54,8 @@ export function* dockerBuild(argv: readonly string[], io: Io<TerminalWorld>): Ru
     findImage: yield* imageFinder(has('pull')),
   });
   if (image === undefined) return 1;
+  expectParts('image-commands', 'shell-tools');
+  if (image.config.env.NODE_VERSION) expectParts('node');
   yield* keepImage({ id: image.id, names, content: image });
   const refusal = has('push') ? yield* part('image-commands').pushImages(io, names, (text) => io.err(text)) : undefined;
   if (refusal !== undefined) {
