@@ -9,7 +9,7 @@ const SLICE_SECONDS = 30;
 /** Ten minutes. */
 const SLICES = 20;
 
-/** They log each request, as nginx does. */
+/** They log each request, as many beginners' apps do. */
 const APPS = {
   http: "require('http').createServer((req, res) => { console.log(req.url); res.end('Hello'); }).listen(80);",
   express: "require('express')().get('/', (req, res) => { console.log(req.url); res.send('Hello'); }).listen(80);",

@@ -9,8 +9,10 @@ const ONE_CORE = 1000;
 
 /** The container's own program, and those that its scripts have started. */
 export function programsOf({ program, upSince, processes = [] }: Container): Running[] {
-  const own = { program, since: upSince };
-  return processes.length === 0 ? [own] : [own, ...processes.flatMap(({ running }) => running ?? [])];
+  const programs: Running[] = [{ program, since: upSince }];
+  // Each request comes here several times, and `flatMap` is slow.
+  for (const { running } of processes) if (running) programs.push(running);
+  return programs;
 }
 
 /** Where a program listens of which only its pod tells. A probe alone opens no port of an unknown image. */

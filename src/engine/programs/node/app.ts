@@ -10,7 +10,6 @@ import type { Waiter } from '../../components/runtime/software/web-servers.ts';
 import type { Container, ContainerdState } from '../../components/runtime/state.ts';
 import { hash32 } from '../../kernel/random.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
-import type { FileSystem } from '../../os/shell/file-system.ts';
 import { killedBy } from '../../os/shell/jobs.ts';
 import { cutLine, LINE_MAX } from '../../os/shell/streams.ts';
 import type { Budgets } from './budget.ts';
@@ -18,7 +17,7 @@ import { advance, isOfThisBuild, memoryBytesOf, type NodeMemory } from './machin
 import { FILES_FULL, LIMITS, TOO_MUCH } from './machine/limits.ts';
 import { NO_OUTPUT } from './machine/output.ts';
 import type { NodeCall, NodeInput, NodeOutput, NodeResponse, NodeSystem } from './protocol.ts';
-import { filesForNode, noteOfLimit, type Quota, unixMs } from './system.ts';
+import { type Files, filesForNode, noteOfLimit, type Quota, unixMs } from './system.ts';
 
 export interface App {
   readonly argv: readonly string[];
@@ -201,12 +200,19 @@ function quotaAt(place: Place): Quota {
 
 function systemAt(place: Place, random: () => number): NodeSystem {
   const { state, wallNow } = place;
-  let files: FileSystem | undefined;
+  let made: Files | undefined;
+  // Most requests touch no file.
+  const files = (): Files => {
+    made ??= filesForNode(filesOf(state, rowAt(place), wallNow), quotaAt(place));
+    return made;
+  };
   return {
-    ...filesForNode(() => {
-      files ??= filesOf(state, rowAt(place), wallNow);
-      return files;
-    }, quotaAt(place)),
+    readFile: (path) => files().readFile(path),
+    list: (path) => files().list(path),
+    stat: (path) => files().stat(path),
+    writeFile: (path, text, append) => files().writeFile(path, text, append),
+    makeDirectory: (path) => files().makeDirectory(path),
+    remove: (path) => files().remove(path),
     now: () => unixMs(wallNow),
     random,
     isPortTaken: (port) => neighboursOf(state, rowAt(place)).some((row) => hasPort(row, port, place)),

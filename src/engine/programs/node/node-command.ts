@@ -98,7 +98,7 @@ function* runToEnd(start: NodeStart, io: Io): Run {
   const { world } = io;
   let now = unixMs(world.wallNow);
   const system: NodeSystem = {
-    ...filesForNode(() => world, quotaFor(io)),
+    ...filesForNode(world, quotaFor(io)),
     now: () => now,
     random: () => world.random(),
     isPortTaken: () => false,

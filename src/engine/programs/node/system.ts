@@ -19,7 +19,7 @@ const CODES: Readonly<Record<string, string>> = {
   'No space left on device': 'ENOSPC',
 };
 
-type Files = Omit<NodeSystem, 'now' | 'random' | 'isPortTaken'>;
+export type Files = Omit<NodeSystem, 'now' | 'random' | 'isPortTaken'>;
 
 /** The account of the real bytes that an app keeps in files. */
 export interface Quota {
@@ -29,8 +29,8 @@ export interface Quota {
   refuse(): void;
 }
 
-/** The files as a Node.js process sees them. Most requests read none, so `files` is called only when one does. */
-export function filesForNode(files: () => FileSystem, quota: Quota): Files {
+/** The files as a Node.js process sees them. */
+export function filesForNode(files: FileSystem, quota: Quota): Files {
   const { readFile, list, stat, writeFile, makeDirectory, remove } = withQuota(unlimited(files), files, quota);
   const short =
     <Rest extends unknown[], Result>(call: (path: string, ...rest: Rest) => Result, otherwise: Result) =>
@@ -50,16 +50,16 @@ export function filesForNode(files: () => FileSystem, quota: Quota): Files {
 const ENTRY_BYTES = 1024;
 
 /** The simulated disk is far larger than the real memory that holds its files. */
-function withQuota(inner: Files, files: () => FileSystem, quota: Quota): Files {
+function withQuota(inner: Files, files: FileSystem, quota: Quota): Files {
   const entryBytes = (path: string): number => ENTRY_BYTES + path.length;
   const bytesAt = (path: string): number => {
-    const text = files().peekFile(path);
+    const text = files.peekFile(path);
     if (text !== undefined) return entryBytes(path) + text.length;
-    const names = files().readLink(path) === undefined ? files().list(path) : undefined;
+    const names = files.readLink(path) === undefined ? files.list(path) : undefined;
     return names?.reduce((sum, name) => sum + bytesAt(absolute(path, name)), entryBytes(path)) ?? 0;
   };
   const missingBytes = (path: string): number =>
-    path === '/' || files().peekFile(path) !== undefined || files().list(path)
+    path === '/' || files.peekFile(path) !== undefined || files.list(path)
       ? 0
       : entryBytes(path) + missingBytes(above(path));
   const isRefused = (growth: number): boolean => {
@@ -77,7 +77,7 @@ function withQuota(inner: Files, files: () => FileSystem, quota: Quota): Files {
   return {
     ...inner,
     writeFile: (path, text, append) => {
-      const length = (): number => files().peekFile(path)?.length ?? 0;
+      const length = (): number => files.peekFile(path)?.length ?? 0;
       if (path !== '/dev/null' && isRefused(missingBytes(path) + text.length - (append ? 0 : length())))
         return 'ENOSPC';
       return counted(
@@ -100,34 +100,34 @@ function withQuota(inner: Files, files: () => FileSystem, quota: Quota): Files {
   };
 }
 
-function unlimited(files: () => FileSystem): Files {
-  const isDirectory = (path: string): boolean => files().list(path) !== undefined;
-  const exists = (path: string): boolean => files().peekFile(path) !== undefined || isDirectory(path);
-  const refusal = (path: string): string | undefined => CODES[files().refusal(path) ?? ''];
+function unlimited(files: FileSystem): Files {
+  const isDirectory = (path: string): boolean => files.list(path) !== undefined;
+  const exists = (path: string): boolean => files.peekFile(path) !== undefined || isDirectory(path);
+  const refusal = (path: string): string | undefined => CODES[files.refusal(path) ?? ''];
   return {
-    readFile: (path) => (files().isReadable(path) ? files().readFile(path) : undefined),
-    list: (path) => files().list(path),
+    readFile: (path) => (files.isReadable(path) ? files.readFile(path) : undefined),
+    list: (path) => files.list(path),
     stat: (path) => {
-      const text = files().peekFile(path);
+      const text = files.peekFile(path);
       if (text === undefined && !isDirectory(path)) return undefined;
-      const { mode, at } = files().stat(path);
+      const { mode, at } = files.stat(path);
       const size = text === undefined ? 4096 : sizeOf(text);
       return { isDirectory: text === undefined, size, mode, modifiedAt: unixMs(at) };
     },
     writeFile: (path, text, append) => {
-      if (path === '/dev/null' || files().writeFile(path, text, append)) return undefined;
+      if (path === '/dev/null' || files.writeFile(path, text, append)) return undefined;
       if (isDirectory(path)) return 'EISDIR';
       if (!isDirectory(above(path))) return exists(above(path)) ? 'ENOTDIR' : 'ENOENT';
       return refusal(path) ?? 'ENOSPC';
     },
     makeDirectory: (path) => {
       if (exists(path)) return 'EEXIST';
-      files().makeDirectory(path);
+      files.makeDirectory(path);
       return isDirectory(path) ? undefined : (refusal(path) ?? 'ENOTDIR');
     },
     remove: (path) => {
       if (!exists(path)) return 'ENOENT';
-      return files().remove(path) ? undefined : (refusal(path) ?? 'EACCES');
+      return files.remove(path) ? undefined : (refusal(path) ?? 'EACCES');
     },
   };
 }
