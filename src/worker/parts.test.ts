@@ -428,7 +428,7 @@ it.each([
   page.input(typed(`echo FROM ${base} | docker build -f - .`));
   await page.wait(3_000);
   expect(page.downloads).toContain('image-commands');
-  expect(page.downloads.includes('node')).toBe(isFetched);
+  expect(page.downloads.map(String).includes('node')).toBe(isFetched);
 });
 
 describe('a script that does not arrive', () => {

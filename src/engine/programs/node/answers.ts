@@ -9,7 +9,7 @@ import { formatDate } from '../../os/shell/date.ts';
 import { LIMIT_HEADER, NO_ANSWER, RAW, STAND_IN } from '../../os/shell/network.ts';
 import { type App, appAt, feed, type Outcome, type Place, store, withLastAnswer } from './app.ts';
 import { type Allowance, affordableAt, isCostly, OF_CLIENT, OF_USERS, spent } from './budget.ts';
-import type { NodeRequest } from './protocol.ts';
+import type { NodeRequest, NodeResponse } from './protocol.ts';
 import { noteOfLimit } from './system.ts';
 
 const CLOSED: HttpAnswer = { status: NO_ANSWER, body: '' };
