@@ -1,7 +1,8 @@
 /** How the cluster and its apps are, in the few words of the top bar. */
 import type { HealthLine } from '../../model/cluster.ts';
-import type { Finding, Harm } from '../../model/protocol/diagnosis.ts';
+import type { Finding, Harm, Symptom } from '../../model/protocol/diagnosis.ts';
 import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { summaryOf as summaryOfObject } from '../kit/summaries.ts';
 import { briefOf } from './finding-text.ts';
 import { areUsersFailing, shortfallOf } from './shortfall.ts';
 import { summaryOf } from './summary.ts';
@@ -34,17 +35,34 @@ const WORST_FIRST: readonly TopBarStatus['tone'][] = ['bad', 'warn', 'plain'];
 
 /** The worst that is true of the apps or of Kubernetes. `shown` is the cluster as the picture has it. */
 export const topBarStatusOf = (shown: ClusterState, examined: StatusBasis): TopBarStatus =>
-  troubleOf(examined) ?? withoutTrouble(shown, examined);
+  troubleOf(shown, examined) ?? withoutTrouble(shown, examined);
 
 /** Of two troubles that are equally bad, the apps' is the one that users notice. */
-function troubleOf({ findings, health }: StatusBasis): TopBarStatus | undefined {
-  const app = findings.find(({ symptoms }) => symptoms.length > 0);
+function troubleOf(shown: ClusterState, { findings, health, isCrowded }: StatusBasis): TopBarStatus | undefined {
+  const present = isCrowded ? findings : findings.map((finding) => withShownCounts(shown, finding));
+  const app = present.find(({ symptoms }) => symptoms.length > 0);
   const cluster = summaryOf(health);
   const verdicts = [
     ...(app === undefined ? [] : [{ tone: TONES[app.harm], text: headlineOf(app) }]),
     { tone: TONES[cluster.state], text: cluster.text },
   ];
   return WORST_FIRST.flatMap((worst) => verdicts.filter(({ tone }) => tone === worst))[0];
+}
+
+/** A diagnosis is older than the frame, so the ready pods are counted again, as the API server's table counts them. */
+function withShownCounts(shown: ClusterState, finding: Finding): Finding {
+  const symptoms = finding.symptoms.flatMap((symptom): Symptom | [] => {
+    const { of, fact } = symptom;
+    const workload = shown.object(of);
+    const isCounted = fact.say === 'app-short' || fact.say === 'app-starts' || fact.say === 'app-waits';
+    if (!isCounted || workload === undefined) return symptom;
+    // A DaemonSet's numbers are those of its status, which stands still without its controller.
+    const { counts, replicas } = summaryOfObject(shown, workload) ?? {};
+    if (counts === undefined || replicas === undefined) return symptom;
+    const { actual: ready, desired: wanted } = counts;
+    return ready >= wanted ? [] : { of, fact: { ...fact, say: ready > 0 ? 'app-short' : fact.say, ready, wanted } };
+  });
+  return { ...finding, symptoms };
 }
 
 /** The picture has the share of requests that are served, and would always be a moment behind a second copy of it. */
