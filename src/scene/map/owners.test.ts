@@ -131,3 +131,13 @@ it('ReplicaSets and restarts are drawn truly at any size, and move no row', { ta
     }
   }
 });
+
+it('does not let the tag of an image read as the revision of a ReplicaSet', () => {
+  const watched = watch(createCluster({ seed: 1 }));
+  watched.cluster.run('kubectl create deployment cache --image=redis:7');
+  watched.cluster.advance(20_000);
+  watched.cluster.run('kubectl set image deployment/cache redis=redis:8');
+  watched.cluster.advance(1_000);
+  const sets = wordsOf(look(watched, LARGE, { staging: { room: { isSteady: true } } }), /^ReplicaSet\//);
+  expect(sets).toEqual([expect.stringContaining('redis:7'), expect.stringContaining('redis:8')]);
+});

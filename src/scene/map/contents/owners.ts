@@ -9,6 +9,7 @@ import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { byAge, revisionNumberOf, tagsOf, templateOf } from '../../kit/apps.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { isUncomposed } from '../parts.ts';
 import { TEXT } from '../text.ts';
 import { AppVersions } from './app-versions.ts';
 import type { ShownRow } from './index.ts';
@@ -57,7 +58,8 @@ export function ownersOf(sheet: Sheet, row: ShownRow): Owner[] {
   const existing = [...groupBy(shown, (one) => isComplete(one) || one).values()].map((group): Owner => {
     const own = group.flatMap(podsOf);
     const keys = group.map(keyIn).reverse();
-    const tag = group.length > 1 ? undefined : (tags[shown.indexOf(group[0])] ?? own[0]?.tag);
+    const version = group.length > 1 ? undefined : (tags[shown.indexOf(group[0])] ?? own[0]?.tag);
+    const tag = version !== undefined && isUncomposed(sheet.focus) ? unmistakable(version, group[0]) : version;
     const names = group.length > 1 ? sameName(TEXT.owner.jobs(group.length)) : namesOf(kind, tag);
     const colour = own[0]?.tile.colour ?? (tag ? new AppVersions(sheet).ofReplicaSet(group[0]).colour : row.colour);
     return { id: keys[0] as string, keys, names, tag, isPrevious: group[0] === previous, colour, pods: own };
@@ -82,10 +84,19 @@ const wantsPods = (owner: KubernetesObject): boolean =>
 const isComplete = (owner: KubernetesObject): boolean =>
   owner.kind === 'Job' && endOf(owner as Job)?.type === 'Complete';
 
+/** After "ReplicaSet", a bare number would read as a revision, so such a tag comes with the name of its image. */
+function unmistakable(tag: string, set: KubernetesObject): string {
+  if (!/^\d+$/.test(tag)) return tag;
+  const images = templateOf(set)?.spec.containers.filter(({ image }) => image?.endsWith(`:${tag}`)) ?? [];
+  if (images.length > 1) return `:${tag}`;
+  return images[0]?.image?.split('/').at(-1) ?? tag;
+}
+
 const sameName = (name: string): Owner['names'] => [name, name, name];
 
 /** The row has the rest of its name. `rs` is kubectl's own abbreviation, but a version alone says more than that. */
 function namesOf(kind: string, tag: string | undefined): Owner['names'] {
   const short = kind === 'ReplicaSet' ? 'RS' : kind;
-  return tag === undefined ? [kind, short, short] : [`${kind} ${tag}`, tag, tag];
+  if (tag === undefined) return [kind, short, short];
+  return [`${kind} ${tag}`, tag, tag.replace(/^.*:/, ':')];
 }

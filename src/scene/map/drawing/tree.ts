@@ -123,10 +123,11 @@ function ownerName(row: PlacedRow, { names, tag, colour, pods }: Owner, area: Re
   const quiet = row.stepsBack ? FAINT : SOFT;
   const style = { width: room.width, size: SMALL, align: 'start', isName: true } as const;
   if (tag === undefined) return text(leftOf(room), name, { ...style, colour: quiet });
-  const kind = name.slice(0, -tag.length).trim();
+  const version = name.endsWith(tag) ? tag : name;
+  const kind = name.slice(0, -version.length).trim();
   return [
     swatch(area, hueIn(row, colour), pods.length > 0),
-    named(leftOf(room), kind, tag, { ...style, colour: pods.length > 0 ? INK : SOFT, kindColour: quiet }),
+    named(leftOf(room), kind, version, { ...style, colour: pods.length > 0 ? INK : SOFT, kindColour: quiet }),
   ];
 }
 
