@@ -14,6 +14,7 @@ export interface CauseFacts {
   /** `object` is a kind with a name. */
   change: { command?: string; how: 'created' | 'deleted' | 'rollout'; object: string };
   'change-by-command': { command: string; host?: string };
+  'change-by-creation': { command?: string; object: string; field: string; to?: string };
   'change-of-field': { command?: string; object: string; field: string; from?: string; to?: string };
   /** It follows the change that would do the harm. */
   'harm-hidden': object;
@@ -200,6 +201,7 @@ export interface CauseFacts {
   'port-left-service': { service: string; port: string };
   'requests-recover': { service: string };
   'called-service-missing': { service: string };
+  'users-left-behind': object;
   'no-route': { machine: string; address: string };
 
   'mount-unmatched': { name: string; hasClaimTemplates: boolean };

@@ -112,15 +112,19 @@ export interface Prognosis {
   readonly repair?: Repair;
 }
 
+/** Whether a repair only sends the users elsewhere or away, and leaves the cluster as it is. */
+export const movesUsers = ({ acts }: Repair): boolean => acts.every(({ act }) => act === 'ask' || act === 'stopAsking');
+
 export const isOfUsers = ({ of }: Symptom): boolean => of.startsWith(`${USERS} `);
 
 /**
  * A cause that has an effect comes before one that has none yet, and then the more harmful one first. Without an API
  * server every command fails, which is an effect although no app may have noticed. A rollout that is stuck
- * while all old pods serve is the mildest effect.
+ * while all old pods serve is the mildest effect. Users whose whole app was removed come after all that is broken.
  */
 export function inOrderOfHarm(findings: readonly Finding[]): Finding[] {
   const rankOf = ({ harm, symptoms, fact, details }: Finding): number => {
+    if (details.some(({ say }) => say === 'users-left-behind')) return HARMS.indexOf('starts') * 4 - 0.5;
     const hasEffect = symptoms.length > 0 || [fact, ...details].some(({ say }) => say === 'api-down');
     if (!hasEffect) return harm === 'fails' ? HARMS.indexOf('waits') * 4 + 2 : HARMS.indexOf(harm) * 4 + 3;
     const isOnlyOfRollouts = symptoms.length > 0 && symptoms.every((one) => one.fact.say === 'app-changes');

@@ -40,6 +40,13 @@ describe('an answer', () => {
     expect(said({ isRead: true, now: 501 })).toBe('calm');
   });
 
+  it('comes before an older trouble while its own lasts, but not before what has happened since', () => {
+    const both = [finding('older'), finding('node')];
+    expect(said({ isRead: true }, {}, both)).toBe('NotReady replaced');
+    expect(said({ isRead: true, now: 501, isLatest: true }, {}, both)).toBe('NotReady replaced Terminating');
+    expect(said({ isRead: true, now: 501, isLatest: false }, {}, both)).toBe('finding');
+  });
+
   it('stays beyond the time that it has looked at while its trouble lasts, or nothing else has happened', () => {
     const late = { isRead: true, now: 501 };
     expect(said(late, {}, [finding('node')])).toBe('NotReady replaced Terminating');

@@ -32,6 +32,8 @@ export interface Examined extends Diagnosis {
 /** A clause of an answer in the page's language. */
 export interface AnswerLine extends Pick<Clause, 'at' | 'objects'> {
   readonly text: string;
+  /** It tells of something that happens and ends, and this says that it is over. */
+  readonly textAfterwards?: string | undefined;
   /** The answer is not complete without it. */
   readonly isDecisive: boolean;
   /** Such as "Users:". The clauses without one are the headline. */
@@ -164,8 +166,9 @@ function firstToSay(moment: Moment): Said {
 
 /**
  * An answer never runs ahead of the picture. After a story it grows as its clauses come true, and without one it waits
- * for the decisive ones. Once it is read, it gives way to a picture's own words and to troubles that it does not cover.
- * Beyond the time that it has looked at, it stays while its trouble lasts, or nothing else has happened.
+ * for the decisive ones. Once it is read, it gives way to a picture's own words and to troubles that it does not cover,
+ * unless its own trouble lasts. Beyond the time that it has looked at, it stays while its trouble lasts, or nothing else
+ * has happened.
  */
 function linesOfAnswer({ answer, step, picture, examine }: Moment): readonly AnswerLine[] {
   if (answer === undefined) return [];
@@ -174,9 +177,14 @@ function linesOfAnswer({ answer, step, picture, examine }: Moment): readonly Ans
   if (isRead) {
     const troubles = examine?.()?.findings.filter(isHarmful) ?? [];
     const isPast = now > until && troubles.length === 0 && !isLatest;
-    if (picture !== undefined || isPast || troubles.some(({ id }) => !findings.includes(id))) return [];
+    const own = troubles.filter(({ id }) => findings.includes(id));
+    // The trouble that the latest action has caused comes before older ones.
+    const comesFirst = own.length > 0 && (now <= until || isLatest === true);
+    if (picture !== undefined || isPast || (own.length < troubles.length && !comesFirst)) return [];
   }
-  return lines.filter(({ at }) => at <= now);
+  const come = lines.filter(({ at }) => at <= now);
+  const isOver = isRead && come.length === lines.length;
+  return isOver ? come.map((line) => ({ ...line, text: line.textAfterwards ?? line.text })) : come;
 }
 
 /** Whether a step would add nothing to the answer. */

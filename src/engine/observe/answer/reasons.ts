@@ -39,6 +39,7 @@ const CATEGORIES: Readonly<Record<Category, readonly FindingFact['say'][]>> = {
     'node-missing',
   ],
   symptom: [
+    'users-left-behind',
     'pods-start',
     'change-awaited',
     'requests-fail',

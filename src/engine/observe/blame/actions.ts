@@ -53,7 +53,7 @@ export function stepsIn(kernel: Kernel, { entries }: Past): Step[] {
     const act = root?.from === 'user@outside' ? root.id : entry.messageId;
     const step = { entry, act, command: commandOf(kernel, root, entry.at), object, edits, typed: commands.get(act) };
     const of = keyIn(object);
-    // An object that was deleted and created again has in effect been edited.
+    // An experiment can give an object the fields of a deleted one that had its name.
     const before = entry.before ?? deleted.get(of);
     if (entry.after === undefined) {
       deleted.set(of, object);

@@ -130,9 +130,20 @@ describe('the first finding', () => {
 
   it('compares an object that was created again with its predecessor', { tags: 'long' }, () => {
     const steps = ['kubectl delete service stock', 3, 'kubectl expose deploy stock --port 80 --target-port 8081', 40];
-    expect(shopAfter(steps).diagnose()[0]?.changes).toMatchObject([
-      { command: 'kubectl expose', from: '8080', to: '8081' },
-    ]);
+    const [first] = shopAfter(steps).diagnose();
+    expect(first?.changes).toMatchObject([{ command: 'kubectl expose', how: 'created', to: '8081' }]);
+    expect(first?.sentence).toMatch(/^You created Service stock with \S+targetPort set to 8081/);
+  });
+
+  it.each([
+    [[], /^You created Deployment site with image set to site \(kubectl create\)/],
+    [['kubectl set image deploy/site site=site:2', 20], /You changed image in Deployment site from site to site:2/],
+  ])('tells nothing of a deleted object as the past of its namesake: %j', { tags: 'long' }, (later, sentence) => {
+    const create = 'kubectl create deploy site --image=site';
+    const earlier = [create, 10, 'kubectl set image deploy/site site=nginx:1.27', 20, 'kubectl delete deploy site', 5];
+    const [first] = shopAfter([...earlier, create, 20, ...later]).diagnose();
+    expect(first?.sentence).toMatch(sentence);
+    expect(JSON.stringify([first?.sentence, first?.changes])).not.toContain('nginx');
   });
 
   it('blames the scaling that has removed a pod which another calls by its name', { tags: 'long' }, () => {

@@ -7,7 +7,7 @@ import type { Change } from '../../../model/protocol/diagnosis.ts';
 import { decodeBase64 } from '../../../model/text/base64.ts';
 import { isObject, type JsonObject } from '../../api/patch/json.ts';
 import { titleOf } from '../diagnosis/cause.ts';
-import { type Edit, shortCommandOf } from './actions.ts';
+import { type Edit, type Step, shortCommandOf } from './actions.ts';
 import type { Command } from './commands.ts';
 
 const MOST_CHANGES = 3;
@@ -16,21 +16,27 @@ const MOST_LETTERS_OF_COMMAND = 140;
 
 /** With `areOfFields` false, the edits have done harm only by replacing pods, so their fields are not named. */
 export function changesOf(edits: readonly Edit[], areOfFields: boolean, subject: string): Change[] {
-  const changes = merged(edits).map(({ is, of, field, step }): Change => {
+  // The experiments compare an object with a deleted one of the same name, but what is told of it begins with its creation.
+  const lives = groupBy(edits, ({ step }) => `${step.object?.metadata.uid} ${isCreation(step)}`);
+  const changes = [...lives.values()].flatMap(merged).map(({ is, of, field, step }): Change => {
     if (is === 'command' && step.typed) return changeBy(step.typed, subject);
     const command = shortCommandOf(step);
     const about = { at: step.entry.at, object: of, ...(command && { command }) };
     const told = { object: titleOf(of), ...(command && { command }) };
-    if (field === undefined) {
-      const how = is === 'creation' ? 'created' : 'deleted';
+    const isNew = isCreation(step);
+    if (field === undefined || (isNew && !areOfFields)) {
+      const how = isNew ? 'created' : 'deleted';
       return { ...about, how, fact: { say: 'change', how, ...told } };
     }
     if (!areOfFields && field.path.at(-1) !== 'replicas')
       return { ...about, how: 'rolled-out', fact: { say: 'change', how: 'rollout', ...told } };
     const isSecret = step.object?.kind === 'Secret' && field.path[0] === 'data';
     const values = valuesOf(field, isSecret);
-    const fact = { say: 'change-of-field', ...told, field: shortPathOf(field, step.object), ...values } as const;
-    return { ...about, how: 'changed', field: pathText(field.path), ...values, fact };
+    const said = { ...told, field: shortPathOf(field, step.object) };
+    const found = { ...about, field: pathText(field.path) };
+    if (!isNew) return { ...found, how: 'changed', ...values, fact: { say: 'change-of-field', ...said, ...values } };
+    const { from: _, ...own } = values;
+    return { ...found, how: 'created', ...own, fact: { say: 'change-by-creation', ...said, ...own } };
   });
   const distinct = [
     ...groupBy(
@@ -40,6 +46,8 @@ export function changesOf(edits: readonly Edit[], areOfFields: boolean, subject:
   ];
   return distinct.map(([first]) => first as Change).slice(0, MOST_CHANGES);
 }
+
+const isCreation = ({ entry }: Step): boolean => entry.is === 'write' && entry.before === undefined;
 
 function changeBy({ first: { at, host }, culprit = '' }: Command, subject: string): Change {
   const [line = '', more] = culprit.trim().split('\n');

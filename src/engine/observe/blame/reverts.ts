@@ -6,7 +6,7 @@ import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
 import { targetOf } from '../../../model/protocol/command-line.ts';
-import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
+import { type Finding, movesUsers, type Repair } from '../../../model/protocol/diagnosis.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { creating, deleting, inTurn, patching, restarting } from '../diagnosis/repairs.ts';
 import type { Edit, Step } from './actions.ts';
@@ -29,6 +29,9 @@ export function repairsFor(
   const last = steps.findLast((step) => step.edits[0]?.of === subject)?.edits ?? [];
   // The commands of the rules are easier to read, but a rollback would also undo what was harmless.
   const isWholeWrite = last.length === edits.length && last.every((edit) => edits.includes(edit));
+  // Whoever has deleted the workload as well does not want the app back. Otherwise its users stay.
+  const isAppRemoved = edits.some(({ is, of }) => is === 'deletion' && WORKLOAD_KINDS.includes(splitKey(of).kind));
+  if (ofRules.some(movesUsers)) return isAppRemoved ? [...ofRules, ...reverts] : [...reverts, ...ofRules];
   return isWholeWrite ? [...ofRules.slice(0, 1), ...reverts, ...ofRules.slice(1)] : [...reverts, ...ofRules];
 }
 

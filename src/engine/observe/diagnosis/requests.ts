@@ -23,6 +23,7 @@ import { whyApiFails, whyNobodyLeads } from './components.ts';
 import type { Examination } from './examination.ts';
 import { causesOfCall, type Evidence } from './failed-calls.ts';
 import { JUST_HEALED } from './faults.ts';
+import { missingEntrance } from './missing-entrance.ts';
 import { whyLocalhostFails } from './own-pod.ts';
 import { whyPageIsRefused } from './pages.ts';
 import { whyCallFails } from './services.ts';
@@ -151,7 +152,7 @@ function unexplained(evidence: Evidence, users: UsersView, call: FailedCall, app
   const { service: subject, failure } = call;
   const exists = exam.object(subject) !== undefined;
   const service = exists ? nameOf(subject) : app;
-  if (!exists && subject === users.service) return { subject, fact: { say: 'called-service-missing', service } };
+  if (!exists && subject === users.service) return missingEntrance(exam, users, subject);
   const status = served?.errorStatus;
   const ofAddress = whyAddressFails(evidence, users);
   if (ofAddress) return ofAddress;
