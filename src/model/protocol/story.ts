@@ -109,6 +109,8 @@ export interface Told {
   readonly burstFrom?: number;
   /** The reader has asked for the story's end, and not for its last step. */
   readonly isRushed?: true;
+  /** The clock has jumped to the end of a command that waited, past steps that were not shown. */
+  readonly isOverrun?: true;
 }
 
 /**

@@ -33,6 +33,15 @@ describe('an answer', () => {
     expect(said({ now: 350 })).toBe('NotReady replaced');
   });
 
+  it('takes the place of a burst or a wait when a command has taken the clock past its decisive clause', () => {
+    const fillers: Moment[] = [{ burst: beat }, { step: { beat, progress: 'outdated', isFollowed: true } }];
+    const saidWith = (answer: Partial<Answered>): string[] => fillers.map((one) => said(answer, one));
+    expect(saidWith({})).toEqual(['step', 'wait']);
+    expect(saidWith({ isOverrun: true, now: 100 })).toEqual(['step', 'wait']);
+    expect(saidWith({ isOverrun: true })).toEqual(['NotReady replaced', 'NotReady replaced']);
+    expect(said({ isOverrun: true }, { step: { beat, progress: 'shown', isFollowed: true } })).toBe('step');
+  });
+
   it('gives way only when it has been read, and only to what it does not cover', () => {
     expect(said({}, {}, [finding('other')])).toBe('NotReady replaced');
     expect(said({ isRead: true }, {}, [finding('node')])).toBe('NotReady replaced');

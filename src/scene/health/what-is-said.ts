@@ -52,6 +52,8 @@ export interface Answered extends Pick<Answer, 'until' | 'findings'> {
   readonly precedesStory?: boolean;
   /** Stories are told, and none has brought news since `until`. */
   readonly isLatest?: boolean;
+  /** A command that waited has taken the clock past the steps of its story. */
+  readonly isOverrun?: boolean;
 }
 
 /** What the reader has opened, by its key or address, and then by those of its owners. */
@@ -101,7 +103,7 @@ export type Said =
 
 /** While the reader looks into one fault, nothing is said about another. */
 export function whatIsSaid(moment: Moment): Said {
-  const said = firstToSay(moment);
+  const said = afterOverrun(firstToSay(moment), moment);
   const { opened, picture, examine } = moment;
   if (opened === undefined) return said;
   const findings = examine?.()?.findings.filter(isHarmful) ?? [];
@@ -109,6 +111,13 @@ export function whatIsSaid(moment: Moment): Said {
   const told = findingsToldBy(said, findings, moment);
   if (own === undefined || told.length === 0 || told.includes(own)) return said;
   return picture === undefined ? { voice: 'finding', finding: own } : { voice: 'picture', words: picture };
+}
+
+/** The reader has seen none of the steps, so the answer says more than a burst's first step, or than the passing time. */
+function afterOverrun(said: Said, moment: Moment): Said {
+  const isFiller = said.voice === 'wait' || (said.voice === 'step' && moment.burst !== undefined);
+  const lines = isFiller && moment.answer?.isOverrun ? linesOfAnswer({ ...moment, step: undefined }) : [];
+  return lines.length > 0 ? { voice: 'answer', lines } : said;
 }
 
 /** Of the faults that the first of these to have any suffers from, the one whose cause is nearest. */

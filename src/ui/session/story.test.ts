@@ -70,3 +70,15 @@ it('goes on after reads with the steps and the sentence that it had', () => {
   expect(begin(50, [third], 'steps')).toMatchObject({ earlier, beat: undefined });
   expect(begin(60, [third])).toMatchObject({ earlier: undefined, beat: undefined });
 });
+
+it("goes on from a drain's cordon to its evictions within a burst", () => {
+  const steps = [
+    ['user', 'Node//kind-worker'],
+    ['user', 'Pod/default/web-1'],
+    ['scheduler', 'Pod/default/web-2'],
+  ];
+  const beats = steps.map(([actor, key]) => ({ actor, objects: [key] }));
+  const headAt = (beat: number) =>
+    headOfBurst({ story: { beats }, told: { beat, burstFrom: 0, isShown: false } } as unknown as StoryState);
+  expect([0, 1, 2].map(headAt)).toEqual([beats[0], beats[1], beats[1]]);
+});

@@ -49,7 +49,7 @@ export function stepIn({ story, told, earlier }: Pick<StoryState, 'story' | 'tol
   return goesOn ? earlier?.at(-1) : undefined;
 }
 
-/** The step whose sentence stands while a burst plays through: its first, until the reader has changed a workload. */
+/** The step whose sentence stands while a burst plays through: its first, until the reader has changed a workload or a pod. */
 export function headOfBurst({ story: present, told }: Pick<StoryState, 'story' | 'told'>): Beat | undefined {
   if (told?.burstFrom === undefined || told.isShown) return undefined;
   const played = present?.beats.slice(told.burstFrom, told.beat + 1) ?? [];
@@ -57,7 +57,7 @@ export function headOfBurst({ story: present, told }: Pick<StoryState, 'story' |
 }
 
 const changesWorkload = ({ actor, objects: [key] }: Beat): boolean =>
-  actor === 'user' && key !== undefined && WORKLOAD_KINDS.includes(splitKey(key).kind);
+  actor === 'user' && key !== undefined && [...WORKLOAD_KINDS, 'Pod'].includes(splitKey(key).kind);
 
 /** Whether the newest story is told, wherever in it the cluster is. */
 export const isNewestStory = ({ story: present, list }: StoryState): boolean =>
@@ -148,6 +148,7 @@ const isSamePlace = (one: Told | undefined, other: Told | undefined): boolean =>
   one?.isShown === other?.isShown &&
   one?.isOutdated === other?.isOutdated &&
   one?.burstFrom === other?.burstFrom &&
+  one?.isOverrun === other?.isOverrun &&
   one?.isRushed === other?.isRushed;
 
 /** A story that is not told does not go on. So nothing is held back in another run, or after a rewind into the preparation. */

@@ -283,7 +283,10 @@ export class Player {
     const { story, teller, command, results, fastForward } = this;
     const { holdsClock } = results;
     const endsAt = results.isBusy ? results.goOn(history, stop) : undefined;
-    if (endsAt !== undefined && endsAt > history.cluster.now) fastForward.to(history, endsAt);
+    if (endsAt !== undefined && endsAt > history.cluster.now) {
+      if (story.id !== undefined) story.line.isOverrun = true;
+      fastForward.to(history, endsAt);
+    }
     if (this.waits.isInherited) this.leaveWaitAfterChange(history);
     if (this.ended !== undefined && !results.holdsClock) this.keepStoryAfterRead(history, this.ended);
     if (holdsClock) {

@@ -94,3 +94,24 @@ it.each(sample(anyDrain))('a blocked drain gets no countdown: %j', ({ start, bud
   const shown = reader.said.slice(from).flatMap((one) => (one.type === 'frame' && one.playback.countdown) || []);
   expect(shown.find(({ followsResult }) => !followsResult)).toBeUndefined();
 });
+
+const anyWait = fc.record({
+  start: anyStart,
+  line: fc.constantFrom(
+    'kubectl set image $APP main=nginx:1.28; kubectl rollout status $APP',
+    'kubectl rollout restart $APP && kubectl rollout status $APP',
+    'kubectl drain kind-worker --ignore-daemonsets; sleep 20',
+  ),
+});
+
+it.each(sample(anyWait))('a command that waits leaves its answer and its steps: %j', ({ start, line }) => {
+  const reader = readerOf(start);
+  reader.act(typed(line.replaceAll('$APP', `${start.kind}/web`))).pass(1_000);
+  expect(reader.told?.isOverrun).toBe(true);
+  expect(reader.beats.length).toBeGreaterThan(3);
+  const decisive = reader.standing.answer?.clauses.filter(({ weight }) => weight === 'decisive') ?? [];
+  expect(decisive).not.toEqual([]);
+  expect(decisive.filter(({ at }) => at > reader.now)).toEqual([]);
+  reader.act(typed('kubectl scale deployment,statefulset --all --replicas=6')).pass(1_000);
+  expect(reader.told?.isOverrun).toBeUndefined();
+});

@@ -21,6 +21,8 @@ export interface Line {
   changes: readonly number[];
   /** The reader has asked for one of its steps, so it has no more bursts. */
   isStepped?: true;
+  /** The clock jumps to the end of its command. */
+  isOverrun?: true;
   keeps?: Kept | undefined;
 }
 

@@ -173,6 +173,7 @@ export class Storyteller {
       isShown,
       ...(isInBurst && { burstFrom: head }),
       ...(isOutdated && { isOutdated }),
+      ...(line.isOverrun && { isOverrun: true }),
       ...(this.isRushed && isShown && { isRushed: true }),
     };
     return this.said;

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
-import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
+import { type Finding, movesUsers, type Repair } from '../../../model/protocol/diagnosis.ts';
 import { TEXT } from '../../../scene/health/text.ts';
 import { findingIn, type Said } from '../../../scene/health/what-is-said.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -42,9 +43,15 @@ export function RepairButton({ repair, finding, title, small, onAct }: RepairBut
       data-repair=""
       onClick={run}
     >
-      {correction ? TEXT.correct(correction.line) : repair.isRollback ? TEXT.rollBack : TEXT.repair}
+      {correction ? TEXT.correct(correction.line) : labelOf(repair)}
     </Button>
   );
+}
+
+function labelOf(repair: Repair): string {
+  if (!movesUsers(repair)) return repair.isRollback ? TEXT.rollBack : TEXT.repair;
+  const [act] = repair.acts;
+  return TEXT.sendUsers(act?.act === 'ask' ? splitKey(act.users.to).name : undefined);
 }
 
 interface RepairOfSaidProps {

@@ -47,7 +47,7 @@ export function saidIn(session: Session, voices: Voices): Said {
   const hasEnded = (isHurried && told?.isShown && !hasNextBeat(state)) || awaitsOnlyRetries(session);
   const isOver = beat && progress !== 'outdated' && (isRead || hasEnded || isLeftOut?.(beat));
   const said = whatIsSaid({
-    answer: awaitsFirstStep && !answer?.precedesStory ? undefined : answer,
+    answer: awaitsFirstStep && !answer?.precedesStory && !answer?.isOverrun ? undefined : answer,
     written: says && { lead: says.lead, rest: says.rest ?? '' },
     step: beat &&
       progress && { beat, progress: isOver ? 'read' : progress, isStalled, isFollowed: isFollowed(session) },
@@ -82,7 +82,8 @@ function answerIn(session: Session, isRead: boolean | undefined): Answered | und
   // The clock stands at the beginning of a story of which nothing is known yet.
   const precedesStory = told !== undefined && answer.lines.every(({ at }) => at < (story?.since ?? now));
   const hasNews = list.some(({ at, fact }) => at > answer.until && !AFTERWORDS.has(fact.say));
-  return { ...answer, now, isRead, precedesStory, isLatest: told !== undefined && !told.isOutdated && !hasNews };
+  const isLatest = told !== undefined && !told.isOutdated && !hasNews;
+  return { ...answer, now, isRead, precedesStory, isLatest, isOverrun: told?.isOverrun };
 }
 
 /** Of the step that is told. */
