@@ -18,7 +18,7 @@ const ROLLOUT: Clause['fact'] = {
 
 function headlineOf(fact: Clause['fact'], isRead: boolean): string | undefined {
   const answer: Answer = {
-    clauses: [{ fact, at: 5, weight: 'decisive', objects: [] }],
+    clauses: [{ fact, at: 5, weight: 'decisive', objects: [], messages: [] }],
     from: 0,
     until: 60,
     findings: [],
