@@ -19,12 +19,18 @@ const WITH_EXPRESS = ['body-parser', 'cookie', 'debug', 'http-errors', 'qs', 'se
 const CONTENTS = {
   'express-4': { name: 'express', folder: 'express-4', brings: WITH_EXPRESS },
   'express-5': { name: 'express', folder: 'express', brings: WITH_EXPRESS },
+  'express-handlebars-5': { name: 'express-handlebars', folder: 'express-handlebars-5', brings: ['handlebars'] },
+  'express-handlebars-8': { name: 'express-handlebars', folder: 'express-handlebars', brings: ['handlebars'] },
+  hbs: { brings: ['handlebars'] },
   'koa-2': { name: 'koa', folder: 'koa-2' },
   'koa-3': { name: 'koa', folder: 'koa' },
   'koa-router': { name: '@koa/router', folder: '@koa/router' },
   'dotenv-16': { name: 'dotenv', folder: 'dotenv' },
   'dotenv-17': { name: 'dotenv', folder: 'dotenv-17' },
 };
+
+/** Other scripts load these from their own, because an app and its view engine must see the same helpers. */
+const SHARED = ['handlebars'];
 
 /** The ports from npm that stand for Node's own modules. */
 const PORTS = {
@@ -43,6 +49,10 @@ const STAND_INS = {
   'process/': 'module.exports = process;',
   'iconv-lite': 'module.exports = __orrery.charsets;',
   'supports-color': 'module.exports = null;',
+  // It only tries again when a process has too many open files, which cannot happen here.
+  'graceful-fs': "module.exports = require('fs');",
+  // Handlebars does without it, as it does in a browser.
+  'source-map': 'module.exports = {};',
   'form-data': lacking('form-data'),
   'https-proxy-agent': lacking('https-proxy-agent'),
 };
@@ -162,6 +172,8 @@ function replacements(name) {
       const bare = id.replace(/^node:|\/$/g, '');
       if (name === 'layer') return Object.hasOwn(PORTS, bare) ? join(ROOT, 'node_modules', PORTS[bare]) : null;
       if (builtinModules.includes(bare)) return { id: bare, external: true };
+      if (id.startsWith('script:')) return { id, external: true };
+      if (SHARED.includes(id) && id !== name) return { id: `script:${id}`, external: true };
       const found = await this.resolve(id, importer, options);
       return found && { ...found, id: inFirstCopy(found.id, locked) };
     },
@@ -173,7 +185,7 @@ function replacements(name) {
       const resolved = async (what, from) => (await this.resolve(what, from, { kind: 'require-call' })).id;
       const file = await resolved(folder, join(ROOT, 'package.json'));
       const files = [[main, file]];
-      for (const other of brings) files.push([other, await resolved(other, file)]);
+      for (const other of brings) files.push([other, SHARED.includes(other) ? other : await resolved(other, file)]);
       return files.map(([key, path]) => `exports['${key}'] = () => require(${JSON.stringify(path)});`).join('\n');
     },
   };

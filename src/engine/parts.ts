@@ -27,6 +27,7 @@ import node from './parts/node.ts';
 import nodeFiles from './parts/node-files.ts';
 import npmExpress4 from './parts/npm-express-4.ts';
 import npmExpress5 from './parts/npm-express-5.ts';
+import npmHandlebars from './parts/npm-handlebars.ts';
 import npmKoa from './parts/npm-koa.ts';
 import npmPug from './parts/npm-pug.ts';
 import npmUtilities from './parts/npm-utilities.ts';
@@ -79,6 +80,7 @@ export const PARTS: Parts = {
   'node-files': nodeFiles,
   'npm-express-4': npmExpress4,
   'npm-express-5': npmExpress5,
+  'npm-handlebars': npmHandlebars,
   'npm-koa': npmKoa,
   'npm-pug': npmPug,
   'npm-utilities': npmUtilities,

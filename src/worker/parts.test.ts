@@ -168,7 +168,7 @@ const INPUTS: readonly Act[] = [
   script('redis', 'sleep 2; redis-cli -h web ping; sleep 600', 'redis:7'),
   script(
     'node',
-    `cd /tmp; for one in express@4 express@5 koa pug uuid; do npm i $one; node -e "require('\${one%@*}')"; done; sleep 600`,
+    `cd /tmp; for one in express@4 express@5 hbs koa pug uuid; do npm i $one; node -e "require('\${one%@*}')"; done; sleep 600`,
     'node:22-alpine',
   ),
   apply(pod('agnhost', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.59', args: ['netexec'] })),

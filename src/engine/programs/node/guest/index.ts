@@ -11,6 +11,7 @@ declare module '../../../kernel/parts.ts' {
   interface Parts {
     'npm-express-4': Scripts;
     'npm-express-5': Scripts;
+    'npm-handlebars': Scripts;
     'npm-koa': Scripts;
     'npm-pug': Scripts;
     'npm-utilities': Scripts;
@@ -30,5 +31,6 @@ function scriptsWith(id: string): Scripts {
   if (id === 'express-4') return part('npm-express-4');
   if (id === 'express-5') return part('npm-express-5');
   if (id === 'pug') return part('npm-pug');
+  if (id === 'hbs' || id.includes('handlebars')) return part('npm-handlebars');
   return id.startsWith('koa-') ? part('npm-koa') : part('npm-utilities');
 }

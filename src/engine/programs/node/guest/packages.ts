@@ -26,6 +26,11 @@ export const PACKAGES: readonly NpmPackage[] = [
   { name: 'ejs', version: '3.1.10', id: 'ejs' },
   { name: 'express', version: '4.22.3', id: 'express-4', brings: WITH_EXPRESS },
   { name: 'express', version: '5.3.0', id: 'express-5', brings: WITH_EXPRESS },
+  { name: 'express-handlebars', version: '5.3.5', id: 'express-handlebars-5', brings: ['handlebars'] },
+  { name: 'express-handlebars', version: '8.0.1', id: 'express-handlebars-8', brings: ['handlebars'] },
+  { name: 'handlebars', version: '4.7.10', id: 'handlebars' },
+  { name: 'hbs', version: '4.4.0', id: 'hbs', brings: ['handlebars'] },
+  { name: 'helmet', version: '8.3.1', id: 'helmet' },
   { name: 'http-errors', version: '2.0.1', id: 'express-4' },
   { name: 'koa', version: '2.16.4', id: 'koa-2' },
   { name: 'koa', version: '3.3.1', id: 'koa-3' },
@@ -33,6 +38,7 @@ export const PACKAGES: readonly NpmPackage[] = [
   { name: 'koa-static', version: '5.0.0', id: 'koa-static' },
   { name: 'morgan', version: '1.12.1', id: 'morgan' },
   { name: 'pug', version: '3.0.4', id: 'pug' },
+  { name: 'serve-favicon', version: '2.5.1', id: 'serve-favicon' },
   { name: 'uuid', version: '11.1.1', id: 'uuid' },
 ];
 

@@ -31,6 +31,18 @@ test('only the first pod pays for loading Pug, which Express does at its first p
   expect(steps).toBeLessThan(30_000_000);
 });
 
+test('a view engine knows the helpers of the Handlebars that it has brought along', { tags: 'long' }, () => {
+  const system = newSystem({
+    '/app/app.js': `
+      require('handlebars').registerHelper('who', () => 'you');
+      require('express-handlebars').create().render('page.hbs').then(console.log);`,
+    '/app/page.hbs': 'Hello {{who}}',
+    '/app/node_modules/express-handlebars/package.json': '{ "version": "7.1.0" }',
+  });
+  const { output } = first.advance(undefined, start('app.js'), system);
+  expect(output.printed).toEqual([{ text: 'Hello you\n', isError: false }]);
+});
+
 test('three pods of Express continue alike in another interpreter, from pages and a tail', { tags: 'long' }, () => {
   const system = newSystem(FILES);
   const take = (machine: Machine, pods: readonly Advanced[], from: number, to: number): readonly Advanced[] => {

@@ -29,7 +29,7 @@ function bundleOf(id: string): Bundle {
   const module = { exports: bundle.packages };
   script(
     module.exports,
-    (name) => builtIn(name) ?? bundle.requireOther?.(name),
+    (name) => builtIn(name) ?? shared(name) ?? bundle.requireOther?.(name),
     module,
     `/${path}`,
     dirname(`/${path}`),
@@ -38,8 +38,15 @@ function bundleOf(id: string): Bundle {
   return bundle;
 }
 
+const mainPackageOf = (id: string): unknown => Object.values(bundleOf(id).packages)[0]?.();
+
+/** A script requires `script:ID` for a package that it shares with other scripts. */
+function shared(name: string): unknown {
+  return name.startsWith('script:') ? mainPackageOf(name.slice('script:'.length)) : undefined;
+}
+
 export function preload(id: string): void {
-  withoutLackingGlobals(() => Object.values(bundleOf(id).packages)[0]?.());
+  withoutLackingGlobals(() => mainPackageOf(id));
 }
 
 /** Packages that were loaded before the process started have not seen its variables. */
