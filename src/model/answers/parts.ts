@@ -68,6 +68,9 @@ function headlineOf<Clause extends Sayable>(ranked: readonly Clause[], inEnglish
     (clause) => asHeadline([clause]).size > 0 && !(repair && roleOf(clause.fact) === 'users'),
   );
   if (first === undefined) return asHeadline([repair ?? standInFor(candidates)]);
+  // A replaced pod sounds like a recovery, which it is not if nobody is served afterwards.
+  const outage = first.fact.say === 'pods-replaced' ? candidates.find(failsEverybody) : undefined;
+  if (outage) return asHeadline([outage]);
   const alone = asHeadline([first]);
   const seconds = candidates.filter(
     ({ fact, isPassing }) => fact.say !== first.fact.say && !isPassing && roleOf(fact) !== 'users',
@@ -135,6 +138,9 @@ function rankOf({ fact, weight, isPassing }: Sayable, all: readonly Sayable[]): 
 }
 
 const isRepair = ({ fact }: Sayable): boolean => fact.say === 'repaired';
+
+const failsEverybody = ({ fact, isPassing }: Sayable): boolean =>
+  fact.say === 'requests-keep-failing' && fact.isAll && !fact.isAsBefore && !isPassing;
 
 const isAsBefore = (fact: AnswerFact): boolean => fact.say === 'reason' && fact.isAsBefore === true;
 

@@ -255,3 +255,22 @@ it.each([
   const [said] = partsOf([refusal], WORDS.clause).headline.values();
   expect(said && WORDS.clause(said)).toBe(`The command fails: ${gist}`);
 });
+
+it.each([
+  [{ isAll: true, isAsBefore: false }, 'requests-keep-failing'],
+  [{ isAll: false, isAsBefore: false }, 'pods-replaced'],
+  [{ isAll: true, isAsBefore: true }, 'pods-replaced'],
+])('a pod is replaced, and requests keep failing (%j): the headline is %s', (how, say) => {
+  const replaced = {
+    say: 'pods-replaced',
+    count: 1,
+    apps: [],
+    who: 'replicaset-controller',
+    end: 'drained',
+    afterMs: 1,
+  };
+  const clauses = [replaced, { say: 'requests-keep-failing', ...how }].map(
+    (fact) => ({ fact, weight: 'decisive' }) as Sayable,
+  );
+  expect([...partsOf(clauses, WORDS.clause).headline.keys()].map(({ fact }) => fact.say)).toEqual([say]);
+});
