@@ -128,13 +128,13 @@ export function* reporting(io: Io, work: Run): Run {
     if (!(error instanceof DaemonError)) throw error;
     io.err(error.message);
     if (error.why.startsWith('No such container') && (yield* recall(CONTAINERS)) === undefined)
-      io.err(`${OWN_PREFIX}Docker has only the nodes, which docker ps -a lists. ${OF_APPS}`);
+      io.err(`${OWN_PREFIX}docker ps -a lists the containers on the laptop. ${OF_APPS}`);
     return 1;
   }
 }
 
 /** @translate notes */
-export const OF_APPS = 'Your containers run in the cluster, so ask kubectl. `kubectl get pods` lists them.';
+export const OF_APPS = 'For the containers of pods, ask kubectl. `kubectl get pods` lists them.';
 
 /** Goes on with the next operand when the daemon refuses one. */
 export function* forEach(io: Io, operands: readonly string[], work: (operand: string) => Run): Run {

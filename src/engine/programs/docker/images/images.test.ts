@@ -172,3 +172,13 @@ describe('a node', () => {
     expect(start('never', 'me/hello:1 --image-pull-policy Never')).toContain('ErrImageNeverPull');
   });
 });
+
+it('a registry on the laptop takes no push while its container is stopped', () => {
+  const { run } = laptop();
+  const push = 'docker push localhost:5001/hello:1';
+  run('docker run -d --name store -p 5001:5000 registry:2; docker tag me/hello:1 localhost:5001/hello:1');
+  run('docker stop store');
+  expect(run(push)).toContain('5001: connect: connection refused');
+  run('docker start store');
+  expect(run(push)).toContain('1: digest: sha256:');
+});

@@ -13,6 +13,7 @@ import type { Io } from '../../../os/shell/world.ts';
 import { askMachine, type Run, remember } from '../../laptop/program.ts';
 import { wait } from '../../local-clusters/cluster.ts';
 import { fail } from '../../node-tools/tool.ts';
+import { laptopContainers } from '../laptop-containers.ts';
 import { keepImage, type LocalImage, localImages, registries, withImage } from '../local-images.ts';
 import { HUB, logins } from './login.ts';
 import { shortId } from './names.ts';
@@ -110,6 +111,17 @@ function* mayPush(name: string): Run<boolean> {
   return user !== undefined && owner !== 'library' && (user.includes('@') || user.toLowerCase() === owner);
 }
 
+/** The error if the registry is a container on the laptop that has stopped. Any other registry is taken to be up. */
+function* closedPortOf(repository: string, blob = ''): Run<string | undefined> {
+  const [, host, port, path] = /^(localhost|127\.0\.0\.1):(\d+)\/(.*)/.exec(repository) ?? [];
+  const there = (yield* laptopContainers()).filter(({ spec }) =>
+    spec.ports.some((one) => one.hostPort === Number(port)),
+  );
+  if (there.length === 0 || there.some(({ state }) => state === 'running')) return undefined;
+  const address = `https://${host}:${port}/v2/${path}/blobs/${blob}`;
+  return `failed to do request: Head "${address}": dial tcp 127.0.0.1:${port}: connect: connection refused`;
+}
+
 /** Takes full names with tags. A text is the error that has ended it. */
 export function* pushImages(io: Io, names: readonly string[], say: Say): Run<string | undefined> {
   for (const [at, name] of names.entries()) {
@@ -119,10 +131,11 @@ export function* pushImages(io: Io, names: readonly string[], say: Say): Run<str
     if (image === undefined) return `tag does not exist: ${shortName(name)}`;
     const built = asBuilt(image.content);
     const blobs = blobsOf(built).reverse();
-    if (!(yield* mayPush(name))) {
+    const refusal = (yield* mayPush(name)) ? yield* closedPortOf(repository, blobs[0]?.digest) : DENIED;
+    if (refusal !== undefined) {
       yield* wait(io, RESOLVE_MS);
       for (const { digest } of blobs) say(`${shortId(digest)}: Waiting`);
-      return DENIED;
+      return refusal;
     }
     const there = (yield* registries()).pushed.filter((one) =>
       one.names.some((own) => repositoryOf(own) === repository),

@@ -68,6 +68,7 @@ describe('the table of packages', () => {
       'koa-3': 'koa',
       'koa-router': '@koa/router',
       'dotenv-16': 'dotenv',
+      'express-handlebars-8': 'express-handlebars',
     };
     for (const { name, version, id } of PACKAGES) {
       const folder = folders[id] ?? id;
