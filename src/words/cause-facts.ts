@@ -196,7 +196,7 @@ export interface CauseFacts {
   'stops-before-rules': { app: string };
   'ready-too-soon': { app: string };
   'requests-get-error': { service: string; status: number };
-  'requests-fail': { service: string };
+  'requests-fail': { service: string; isAll?: boolean };
   'fault-just-ended': object;
   'port-left-service': { service: string; port: string };
   'requests-recover': { service: string };

@@ -215,6 +215,8 @@ export interface UsersView {
   readonly total: Tally;
   /** The requests that have ended without being served. It never falls. */
   readonly unserved: number;
+  /** Those of them that belong to the present outage. Absent while there is none. */
+  readonly failedInOutage?: number;
   /** Absent before any request has ended, and while their pod is gone. */
   readonly served?: Served;
   readonly retries?: number;

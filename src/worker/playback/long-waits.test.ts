@@ -110,6 +110,16 @@ it('a crash loop leaves nothing to wait for, also after a read', () => {
   expect(shown).toHaveLength(0);
 });
 
+it('a rollout whose pods keep running out of memory leaves nothing to wait for', () => {
+  const reader = new Reader({ isBrisk: true });
+  reader.send({ type: 'answers', isOn: true });
+  const create = 'kubectl create deployment b --image orrery/shop:1.0 --replicas 2';
+  const resources = 'kubectl set resources deploy/b';
+  reader.act(typed(`${create}; sleep 10; ${resources} --requests=cpu=64; sleep 10`)).readOn();
+  reader.act(typed(`kubectl rollout undo deploy/b; ${resources} --limits=memory=8Mi; sleep 30`)).readOn();
+  expect(reader.countdown).toMatchObject({ say: 'rollout-done', followsResult: true });
+});
+
 it('a drain that a budget blocks leaves nothing to wait for', () => {
   const reader = new Reader();
   reader.act(typed('kubectl create pdb web --selector=app=web --min-available=3')).readOn();

@@ -18,6 +18,14 @@ const STILL_FAILING: ReadonlySet<Beat['fact']['say']> = new Set([
   ...AFTERWORDS,
 ]);
 
+/** The end of a rollout is nothing to wait for if the app is stuck afterwards. */
+function tellOnlyOfFailure(beats: readonly Beat[]): boolean {
+  const stuck = beats.flatMap(({ fact }) => (fact.say === 'app-stuck' ? fact.app : []));
+  return beats.every(
+    ({ fact }) => STILL_FAILING.has(fact.say) || (fact.say === 'rollout-done' && stuck.includes(fact.app)),
+  );
+}
+
 interface Wait extends Pick<Countdown, 'beat' | 'until' | 'say' | 'reason'> {
   readonly story: number | undefined;
   /** It was taken over from the story before, and the present one has yet to come to it. */
@@ -102,8 +110,7 @@ export class LongWaits {
     const isRunningDown = beat === story.place && isMoving && now < until;
     const stands = this.standsBefore(last) && (!isOver || (inherited !== undefined && isBusy));
     if (!stands && !isRunningDown) return undefined;
-    const followsResult =
-      inherited?.followsResult ?? story.line.beats.slice(beat).every(({ fact }) => STILL_FAILING.has(fact.say));
+    const followsResult = inherited?.followsResult ?? tellOnlyOfFailure(story.line.beats.slice(beat));
     return { beat, until, say, reason, followsResult, ...((isOver || isRunningDown) && { isEnding: true }) };
   }
 }

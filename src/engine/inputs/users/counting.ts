@@ -7,6 +7,8 @@ import { type Count, newCount, type Request, type Second, type Users } from './s
 /** How many seconds keep counts of their own. */
 const SECONDS_KEPT = 60;
 const SECOND_MS = 1_000;
+/** An outage is over after both so long and so many answers without a failure. */
+const RECOVERY = { ms: 10_000, answers: 20 };
 
 /** Counts a request that is sent now. */
 export function countSent(users: Users, now: number): void {
@@ -47,11 +49,23 @@ export function countUnserved(users: Users, request: Request): void {
   users.forDisplay ??= { points: [], formerIds: [] };
   const counts = users.forDisplay;
   counts.unserved = (counts.unserved ?? 0) + 1;
+  counts.outage = { failed: failedInOutage(users) + 1, lastAt: latestSecondOf(users), answered: users.total.answered };
   if (!isErrorPage(request)) return;
   counts.errorPages = (counts.errorPages ?? 0) + 1;
   const second = secondOf(users, askedAt(request));
   if (second) second.forDisplay = (second.forDisplay ?? 0) + 1;
 }
+
+/** How many requests the present outage has cost, or 0 if there is none. */
+export function failedInOutage(users: Users): number {
+  const outage = users.forDisplay?.outage;
+  if (outage === undefined) return 0;
+  const isOver =
+    latestSecondOf(users) - outage.lastAt >= RECOVERY.ms && users.total.answered - outage.answered >= RECOVERY.answers;
+  return isOver ? 0 : outage.failed;
+}
+
+const latestSecondOf = ({ seconds }: Users): number => seconds.at(-1)?.at ?? 0;
 
 export const isErrorPage = ({ end, status }: Request): boolean => end === 'answered' && (status ?? 0) >= 400;
 

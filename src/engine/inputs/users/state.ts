@@ -41,6 +41,8 @@ export interface Series {
   /** Of the present users alone: see `UsersView.unserved` and `Tally.errorPages`. */
   unserved?: number;
   errorPages?: number;
+  /** The latest run of failures: how many there were, the second of the last one, and the total of answers by then. */
+  outage?: { readonly failed: number; readonly lastAt: number; readonly answered: number };
 }
 
 /** Users, what they do, and what they have seen so far. */

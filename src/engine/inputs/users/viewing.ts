@@ -5,7 +5,7 @@ import type { EndpointTally, Failure, Flight, Tally, UsersView } from '../../../
 import type { Site } from '../../packets/site.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';
 import { optionalCallsOf, talliesOfCalls } from './app-calls.ts';
-import { sumOf } from './counting.ts';
+import { failedInOutage, sumOf } from './counting.ts';
 import { newestLike } from './following.ts';
 import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
@@ -86,6 +86,7 @@ function viewOf(
     ...(entry && { entry }),
     total: tallies.total,
     unserved: of.forDisplay?.unserved ?? 0,
+    ...(failedInOutage(of) > 0 && { failedInOutage: failedInOutage(of) }),
     ...(served && { served }),
     ...(of.retries && { retries: of.retries }),
     seconds: tallies.seconds,

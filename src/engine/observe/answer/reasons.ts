@@ -70,6 +70,7 @@ export function reasonsOf(phase: Phase, otherwise: Look, told: readonly Clause[]
     // An older mistake is a reason only for pods that do not come up now.
     const isInvolved = isTold(finding) ? related.some(isStuck) : related.length > 0;
     if (finding.harm === 'starts' || isVague || (anyway.has(finding.id) && !isInvolved)) return [];
+    if (seemsToExplain(finding, phase.to.findings)) return [];
     const at = Math.max(
       phase.from.at,
       ...(related.length > 0 ? related : told).flatMap((one) => (one.weight === 'minor' ? [] : one.at)),
@@ -116,7 +117,9 @@ export function remainderOf(changed: Recording, unchanged: Recording, told: read
     lasting.some(({ fact, objects }) => fact.say === 'reason' && objects[0] === finding.subject) ||
     (is('infrastructure', finding.fact) ? namesComponent : !isAmong(anyway, finding));
   const clauses = after
-    .filter((finding) => !isSaid(finding) && !is('symptom', finding.fact))
+    .filter((finding) => !isSaid(finding) && !is('symptom', finding.fact) && !seemsToExplain(finding, after))
+    // Of clauses that rank alike, the last is said first.
+    .sort((a, b) => Number(hurtsUsers(a)) - Number(hurtsUsers(b)))
     .map((finding) => {
       const fact = {
         say: 'reason',
@@ -156,6 +159,10 @@ export function accountedFor(changed: Recording, unchanged: Recording, told: rea
 const isTold = ({ fact }: Finding): boolean => !is('infrastructure', fact) && !is('symptom', fact);
 
 const hurtsUsers = ({ symptoms }: Finding): boolean => symptoms.some(isOfUsers);
+
+/** An earlier build fails no request, but beside failing requests it would be read as their cause. */
+const seemsToExplain = ({ fact }: Finding, all: readonly Finding[]): boolean =>
+  fact.say === 'image-stale' && all.some(({ harm }) => harm === 'users');
 
 const STUCK: readonly AnswerFact['say'][] = [
   'pods-failing',

@@ -175,11 +175,12 @@ function unexplained(evidence: Evidence, users: UsersView, call: FailedCall, app
     failure?.because === 'policy' &&
     failure.policies.length > 0 &&
     !failure.policies.some((name) => exam.object(keyOf('NetworkPolicy', failure.namespace, name)));
-  if (exam.hasJustHealed || isPolicyGone)
-    return { subject, fact: { say: 'requests-fail', service }, details: [JUST_HEALED] };
+  const isAll = served?.percent === 0 && (tally === undefined || tally.lately.failed >= tally.lately.made);
+  const fact = { say: 'requests-fail', service, ...(isAll && { isAll }) } as const;
+  if (exam.hasJustHealed || isPolicyGone) return { subject, fact, details: [JUST_HEALED] };
   if (failure?.because === 'no-route')
     return { subject, fact: { say: 'no-route', machine: failure.machine, address: failure.address }, isUnknown: true };
-  return { subject, fact: { say: 'requests-fail', service }, isUnknown: true, ...(failure && { failure }) };
+  return { subject, fact, isUnknown: true, ...(failure && { failure }) };
 }
 
 /** Under a headless Service, only a pod that is ready has a name of its own. */

@@ -240,12 +240,12 @@ function Later({ beat: { laterMs, meanwhile } }: { readonly beat: Beat }): React
   );
 }
 
-/** The very count that stands beside the users. A step's own leaves out earlier failures, and includes requests that still wait. */
+/** The failures of the present outage. A step's own count leaves out those before it, and includes requests that still wait. */
 function Failed(): ReactNode {
   const before = useView(({ memory }) => memory?.baseline?.unserved);
   const failed = useMirror('users', ({ users }) => {
     const main = mainUsers(users);
-    return main ? lossesOf(main, before).failed : 0;
+    return main ? Math.min(lossesOf(main, before).failed, main.failedInOutage ?? 0) : 0;
   });
   return failed > 0 && <span data-bad="true">{TEXT.failedSoFar(failed)}</span>;
 }
