@@ -57,3 +57,11 @@ test('the map shows the registry, whose details name a stale copy', { tag: '@lon
   await registry.click();
   await expect(page.getByRole('region', { name: 'me/web:1' })).toContainText(say('inspector/images.stale'));
 });
+
+test('a phone is offered the commands too, and pushes the image in a cloud', { tag: '@long' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('index.html?seed=1&profile=cloud');
+  await add(page, say('free-play.add.project'));
+  await runOffered(page, 'docker build', 'docker push', 'kubectl apply', 'kubectl rollout status');
+  await expect(pane(page, 'browser')).toContainText(/Hello from hello-\w+-\w+/);
+});

@@ -49,11 +49,12 @@ export function useProgress(): Progress | undefined {
 async function readProgress(session: Session, name: string, nodePort: number): Promise<Progress | undefined> {
   const { source, mirror } = session;
   if (mirror.run === 0 || !source.isConnected()) return undefined;
-  const [manifest, commands] = await Promise.all([
-    source.query({ ask: 'laptopFile', path: manifestPathOf(name) }),
+  const [[manifest], commands] = await Promise.all([
+    // Unlike `laptopFile`, this also finds a file that has only just been saved.
+    source.query({ ask: 'editedFiles', paths: [manifestPathOf(name)] }),
     source.query({ ask: 'succeededCommands', terminals: terminalsStore(session).getState().ids }),
   ]);
-  if (manifest === null) return undefined;
+  if (manifest?.text === undefined) return undefined;
   const project = projectIn(session, name, nodePort);
   return { project, step: stepAfter(project, commands) };
 }
