@@ -333,3 +333,24 @@ describe('a process as a value', () => {
     expect(newMachine('another layer').build).not.toBe(machine.build);
   });
 });
+
+test('processes that take turns in any order keep their state, although the cache is full', () => {
+  const small = newMachine(undefined, 0);
+  const system = newSystem();
+  const started = [0, 1, 2, 3, 4, 5].map(
+    (number) => small.advance(undefined, start(`let n = ${100 * number}; handle = () => ++n`), system).memory,
+  );
+  fc.assert(
+    fc.property(fc.array(fc.nat(5), { minLength: 20, maxLength: 40 }), (turns) => {
+      const memories = [...started];
+      const counts = started.map((_, number) => 100 * number);
+      for (const number of turns) {
+        const next = small.advance(memories[number], request('/'), system);
+        memories[number] = next.memory;
+        counts[number] = (counts[number] as number) + 1;
+        expect(bodyOf(next)).toBe(String(counts[number]));
+      }
+    }),
+    { numRuns: 5, endOnFailure: true },
+  );
+}, 60_000);

@@ -33,6 +33,8 @@ const LONGEST_TAIL = { entries: 100, steps: 150_000_000, characters: 2_000_000 }
 
 /** Each package in the base costs a replay. */
 const MOST_PRELOADED = 8;
+/** For copies of the memory of processes that are waiting for their turn. */
+const CACHE_MIB = 144;
 
 const outputOf = onceForEach((known: KnownAnswer): NodeOutput => JSON.parse(known.output));
 
@@ -41,12 +43,14 @@ class PackageWanted extends Error {}
 
 export class Machine {
   private readonly guest: Guest;
+  private readonly cacheMiB: number;
   private readonly endings = new Endings();
   private swapper: Swapper | undefined;
   private knownBuild: string | undefined;
 
-  constructor(guest: Guest) {
+  constructor(guest: Guest, cacheMiB = CACHE_MIB) {
     this.guest = guest;
+    this.cacheMiB = cacheMiB;
   }
 
   get build(): string {
@@ -86,7 +90,7 @@ export class Machine {
       const canMove = !origin.pages && !journal.hasWritten && packages.length < MOST_PRELOADED;
       if (canMove && !packages.includes(id)) throw new PackageWanted(id);
     };
-    this.swapper ??= new Swapper(this.guest);
+    this.swapper ??= new Swapper(this.guest, this.cacheMiB);
     this.swapper.load(memory);
     try {
       const ran = this.swapper.runner.run(text, journal, onPackage);

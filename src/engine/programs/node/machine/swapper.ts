@@ -18,13 +18,15 @@ export class Swapper {
   private readonly bases = new Map<string, MemoryImage>();
   private readonly empty: MemoryImage;
   /** Where processes were when others took their turn. A process takes its image back when it continues. */
-  private readonly latest = new Images(96);
+  private readonly latest: Images;
   /** Points that processes return to, or that a copy has left behind when it ran ahead. */
-  private readonly landmarks = new Images(48);
+  private readonly landmarks: Images;
   /** The id of the memory in the interpreter. There is none during an input, so an exception leaves nothing behind. */
   private held: string | undefined;
 
-  constructor(guest: Guest) {
+  constructor(guest: Guest, cacheMiB: number) {
+    this.latest = new Images((2 * cacheMiB) / 3);
+    this.landmarks = new Images(cacheMiB / 3);
     this.runner = new Runner(guest);
     this.empty = this.tidyCopy();
   }
@@ -34,10 +36,14 @@ export class Swapper {
     const { runner, latest, landmarks } = this;
     const { origin, tail } = memory;
     const points = [origin, ...tail];
-    const start = points.findLastIndex(({ id }) => id === this.held || latest.has(id) || landmarks.has(id));
+    const lastKept = (): number =>
+      points.findLastIndex(({ id }) => id === this.held || latest.has(id) || landmarks.has(id));
+    const isHeld = this.held !== undefined && points[lastKept()]?.id === this.held;
+    // This can push an image out of the cache, so the point to begin with is chosen afterwards.
+    if (!isHeld) this.putAside();
+    const start = lastKept();
     const point = points[start];
-    if (point === undefined || point.id !== this.held) {
-      this.putAside();
+    if (!isHeld) {
       const image = point && (landmarks.get(point.id) ?? latest.get(point.id));
       runner.restoreMemory(image ?? this.imageOfOrigin(memory));
       if (point) latest.delete(point.id);

@@ -37,21 +37,24 @@ const LAYER = `(() => {
   };
 })()`;
 
-export const newMachine = (layer = LAYER): Machine =>
-  new Machine({
-    layer,
-    conversions: {
-      same: (text) => text,
-      failing: () => {
-        throw new Error('bad input');
+export const newMachine = (layer = LAYER, cacheMiB?: number): Machine =>
+  new Machine(
+    {
+      layer,
+      conversions: {
+        same: (text) => text,
+        failing: () => {
+          throw new Error('bad input');
+        },
+      },
+      packageSource: (id) => {
+        if (id === 'broken') return 'throw 7';
+        if (id === 'in-a-part') part('jq');
+        return `({ id: '${id}', table: Array.from({ length: 20000 }, (_, index) => ({ index })) })`;
       },
     },
-    packageSource: (id) => {
-      if (id === 'broken') return 'throw 7';
-      if (id === 'in-a-part') part('jq');
-      return `({ id: '${id}', table: Array.from({ length: 20000 }, (_, index) => ({ index })) })`;
-    },
-  });
+    cacheMiB,
+  );
 
 export interface TestSystem extends NodeSystem {
   readonly files: Record<string, string>;
