@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/texts/lesson-files.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { sampleInCi } from '../../engine/testing/effort.ts';
 import type { Step } from '../../model/steps/steps.ts';
 import { stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
@@ -44,7 +45,7 @@ const MISTAKES: Readonly<Record<string, Readonly<Record<string, readonly Mistake
   },
 };
 
-it.each(Object.keys(MISTAKES))('%s names the usual mistakes with images', { tags: 'long', timeout: 300_000 }, (id) => {
+it.each(sampleInCi(Object.keys(MISTAKES), 1))('%s names the usual mistakes with images', { timeout: 300_000 }, (id) => {
   const lesson = lessonAt(`src/lessons/course/advanced/${id}.yaml`);
   let cluster = clusterFor(lesson, 1);
   expect(lesson.stops.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(MISTAKES[id] ?? {})));

@@ -43,7 +43,7 @@ test('a view engine knows the helpers of the Handlebars that it has brought alon
   expect(output.printed).toEqual([{ text: 'Hello you\n', isError: false }]);
 });
 
-test('three pods of Express continue alike in another interpreter, from pages and a tail', { tags: 'long' }, () => {
+test('three pods of Express continue alike in another interpreter, from pages and a tail', { timeout: 300_000 }, () => {
   const system = newSystem(FILES);
   const take = (machine: Machine, pods: readonly Advanced[], from: number, to: number): readonly Advanced[] => {
     let all = pods;
